@@ -4,7 +4,7 @@ resource pack 'Radius.Core/recipePacks@2025-08-01-preview' = {
   name: 'shop'
   properties: {
     recipes: {
-      #disable-next-line unread-property
+      #disable-next-line unused-property
       'Radius.Data/postgreSqlDatabases': {
         kind: 'bicep'
         source: 'mcr.microsoft.com/bicep/avm/res/db-for-postgre-sql/flexible-server:0.15.2'

@@ -63,7 +63,7 @@ func (c *checker) checkExpressions(at *value.Path, text string, isWhole bool) {
 		warnings = slices.DeleteFunc(warnings, x.isWrong)
 	}
 	for _, d := range warnings {
-		if isWhole || d.Kind != "space-at-edge" && d.Kind != "near-miss" {
+		if isWhole || d.Kind != "surrounding-whitespace" && d.Kind != "expression-lookalike" {
 			d.Parameter = at
 			c.add(d)
 		}
@@ -83,7 +83,7 @@ func explains(cause, d *diagnostic.Diagnostic) bool {
 		return d.Severity == diagnostic.Warning || d.Kind == "always-null"
 	}
 	isOdd := cause.Kind == "never-null" || cause.Kind == "constant-condition"
-	return isOdd && slices.Contains([]string{"unused-arm", "default-not-named", "hidden-default"}, d.Kind)
+	return isOdd && slices.Contains([]string{"unreachable-branch", "enum-fallthrough", "hidden-default"}, d.Kind)
 }
 
 // expressionsIn returns the expressions in a text. The value of a literal that has a
@@ -188,7 +188,7 @@ func isNull(n paramresolver.Node) bool {
 func (x *expression) checkComparison(comparison, operand, other paramresolver.Node) bool {
 	for _, n := range paramresolver.Results(operand) {
 		if kind := x.property(n).valueKind(); !isNull(other) && isComposite(kind) {
-			x.reportAt(n.At(), "composite-compared", "%s is %s, which can be compared only with null.", diagnostic.Quote(x.property(n).path), kind)
+			x.reportAt(n.At(), "collection-compared", "%s is %s, which can be compared only with null.", diagnostic.Quote(x.property(n).path), kind)
 			return false
 		}
 	}
@@ -331,7 +331,7 @@ func (x *expression) checkValues() {
 			isAlwaysNull = isAlwaysNull && err == nil && value.IsNull(result)
 			warn("may-be-null", n, x.whyNull(c, n))
 			if kind := x.unreadable(n, result); x.isInText && kind != "" {
-				warn("composite-in-text", n, paramresolver.CompositeInText(x.Expression, kind).Message)
+				warn("collection-in-string", n, paramresolver.CompositeInText(x.Expression, kind).Message)
 			}
 		}
 		for _, variable := range v.all {
@@ -435,7 +435,7 @@ func (x *expression) checkUnused(n paramresolver.Node, seen selectedBy) {
 		if slices.ContainsFunc(paramresolver.Results(result), func(n paramresolver.Node) bool { return seen[n] != nil }) {
 			x.checkUnused(result, seen)
 		} else {
-			x.reportAt(result.At(), "unused-arm", "The result %s is never used: at this point, %s is %s true. Remove it, or correct that.",
+			x.reportAt(result.At(), "unreachable-branch", "The result %s is never used: at this point, %s is %s true. Remove it, or correct that.",
 				short(result.At().In(x.Source)), short(t.Condition.At().In(x.Source)), always)
 		}
 	}
@@ -472,7 +472,7 @@ func (x *expression) checkNamed(v *variable, seen selectedBy) {
 		names = append(names, name)
 	}
 	if len(names) == 2 && (inResult == 1 || len(v.property.schema.Enum) > 4 && len(results) > 2) {
-		x.reportAt(last.At(), "default-not-named", "The %s values %s both get %s. If that is not meant, name them in a condition.",
+		x.reportAt(last.At(), "enum-fallthrough", "The %s values %s both get %s. If that is not meant, name them in a condition.",
 			diagnostic.Quote(v.property.path), diagnostic.List(names, "and"), result)
 	}
 }

@@ -38,7 +38,7 @@ It reads the Bicep, YAML and JSON files in the folders and files named, or in th
   -environment NAME      check the recipes as this environment uses them
   -parameter NAME=VALUE  a value for a parameter of the Bicep files
   -module SOURCE=PATH    the file or the folder of the module that recipes with this source deploy
-  -ignore KIND           leave out findings of a kind, such as unread-property
+  -ignore KIND           leave out findings of a kind, such as unused-property
 
 The exit status is 1 if there is an error, and 2 if nothing could be checked.
 `
