@@ -63,11 +63,11 @@ jobs:
       matrix:
         # The versions in docs/index.md, with the tests of what they support.
         include:
-          - { cli: terraform, version: "1.0.*", tests: DataSources }
-          - { cli: terraform, version: "1.8.*", tests: DataSources|Functions }
+          - { cli: terraform, version: "1.0.*", tests: DataSource }
+          - { cli: terraform, version: "1.8.*", tests: DataSource|Function }
           - { cli: terraform, version: "1.10.*", tests: "" }
-          - { cli: tofu, version: "1.6.*", tests: DataSources }
-          - { cli: tofu, version: "1.7.*", tests: DataSources|Functions }
+          - { cli: tofu, version: "1.6.*", tests: DataSource }
+          - { cli: tofu, version: "1.7.*", tests: DataSource|Function }
           - { cli: tofu, version: "1.11.*", tests: "" }
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -86,4 +86,4 @@ jobs:
         with:
           tofu_version: ${{ matrix.version }}
           tofu_wrapper: false
-      - run: TF_ACC_TERRAFORM_PATH=$(command -v ${{ matrix.cli }}) go test -run 'TestAcc(${{ matrix.tests }})' ./internal/provider
+      - run: TF_ACC_TERRAFORM_PATH=$(command -v ${{ matrix.cli }}) go test -run 'TestAcc.*(${{ matrix.tests }})$' ./internal/provider

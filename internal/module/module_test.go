@@ -5,158 +5,116 @@ package module_test
 
 import (
 	"fmt"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/golden"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/fixture"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/module"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
-// describe returns what an input expects in place of values that are wrong somehow.
-func describe(i *module.Input) string {
-	var expected []string
-	for _, v := range []value.Value{value.Map{}, value.List{}, value.Float(0.5), value.Int(99), value.String("?")} {
-		words := strings.Replace(i.Expects(v), ", not "+string(v.Kind()), "", 1)
-		if words != "" && !slices.Contains(expected, words) {
-			expected = append(expected, words)
-		}
-	}
-	if expected == nil {
-		expected = []string{"Anything."}
-	}
-	if i.IsRequired {
-		expected = append(expected, "Required.")
-	}
-	return strings.Join(expected, " ")
-}
-
-// read returns the module whose files are in a folder.
-func read(t *testing.T, folder string) *module.Module {
+// parse parses a module that must be valid.
+func parse(t *testing.T, files ...*source.File) *module.Module {
 	t.Helper()
-	names, err := filepath.Glob(folder + "/*")
-	if err != nil || len(names) == 0 {
-		t.Fatal("there are no files", err)
-	}
-	texts := map[string]string{}
-	for _, name := range names {
-		text, err := os.ReadFile(name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		texts[name] = string(text)
-	}
-	m, err := module.Read(texts)
+
+	m, err := module.Parse(files)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return m
 }
 
-// Each folder in testdata has the files of a module, and a file beside it what is read.
-func TestRead(t *testing.T) {
-	for _, name := range []string{"bicep", "compiled", "terraform"} {
-		t.Run(name, func(t *testing.T) {
-			m := read(t, "testdata/"+name)
-			got := fmt.Sprintf("kind: %s\ntakes context: %t\noutputs: %s\n", m.Kind, m.TakesContext(), strings.Join(m.Outputs, ", "))
-			for _, name := range m.Names() {
-				got += fmt.Sprintf("%s: %s\n", name, describe(m.Input(name)))
-			}
-			file := golden.Open(t, "testdata/"+name+".txt")
-			file.Compare(t, file.Text, file.Text, got)
-		})
-	}
+func TestParse(t *testing.T) {
+	fixture.Run(t, "testdata/*.txtar", func(t *testing.T, c *fixture.Case) {
+		m := parse(t, c.Files()...)
+
+		var b strings.Builder
+
+		fmt.Fprintf(&b, "language: %s\ntakes context: %t\n", m.Language, m.TakesContext())
+		fmt.Fprintf(&b, "outputs: %s\n", strings.Join(m.Outputs, ", "))
+
+		for _, name := range m.InputNames() {
+			fmt.Fprintf(&b, "%s: %s\n", name, describe(m.Input(name)))
+		}
+
+		c.Check(t, "interface", b.String())
+	})
 }
 
-// Only Bicep finds inputs without regard to case, and only Terraform converts.
-func TestInput(t *testing.T) {
-	inBicep := `param Context object
-param name string
-param count int
-param isPublic bool
-param zones array
-param sku 'B1' | 'B2' | 'B10' | 'S1' | 'S2' | 'S3' | 'P1' | 'P2' | 'P3' | 'X1' | 'X2' | 'X3' | 'Y'`
-	inTerraform := `variable "context" {}
-variable "name" { type = string }
-variable "count" { type = number }
-variable "isPublic" { type = bool }
-variable "zones" { type = set(string) }`
-	number := value.UnknownOf(value.KindNumber)
-	text := value.UnknownOf(value.KindString)
-	for _, test := range []struct {
-		name             string
-		v                value.Value
-		bicep, terraform string
-	}{
-		{"Name", value.String("a"), "", "no input"},
-		{"name", value.Int(1), "text, not a number.", ""},
-		{"name", value.Bool(true), "text, not a bool.", ""},
-		{"name", value.List{}, "text, not a list.", "text, not a list."},
-		{"name", value.Null{}, "", ""},
-		{"name", number, "text, not a number.", ""},
-		{"name", value.UnknownOf(value.KindAny), "", ""},
-		{"count", value.String("32"), "a whole number, not a string.", ""},
-		{"count", value.String("abc"), "a whole number, not a string.", "a number, not a string."},
-		{"count", value.String(""), "a whole number, not a string.", "a number, not a string."},
-		{"count", value.Float(1.5), "a whole number.", ""},
-		{"count", value.Bool(true), "a whole number, not a bool.", "a number, not a bool."},
-		{"count", number, "", ""},
-		{"count", text, "a whole number, not a string.", ""},
-		{"count", bicep.Source{Text: "${subnet.size}"}, "", ""},
-		{"isPublic", value.String("true"), "true or false, not a string.", ""},
-		{"isPublic", value.String("yes"), "true or false, not a string.", "true or false, not a string."},
-		{"isPublic", value.Int(1), "true or false, not a number.", "true or false, not a number."},
-		{"zones", value.List{value.Int(1)}, "", ""},
-		{"zones", value.String("1"), "a list, not a string.", "a list, not a string."},
-		{"zones", value.Map{}, "a list, not an object.", "a list, not an object."},
-		{"zones", text, "a list, not a string.", "a list, not a string."},
-		{"sku", value.String("b1"), "", "no input"}, // Azure ignores the case of values
-		{"sku", text, "", "no input"},
-		{"sku", value.String("B3"), `"B1", "B2", "S3" or one of 10 others.`, "no input"},
-	} {
-		for source, want := range map[string]string{inBicep: test.bicep, inTerraform: test.terraform} {
-			m, err := module.Read(map[string]string{"module": source})
-			if err != nil {
-				t.Fatal(err)
-			}
-			got := "no input"
-			if input := m.Input(test.name); input != nil {
-				got = input.Expects(test.v)
-			}
-			if got != want {
-				t.Errorf("%s of %s = %v: expects %q, want %q", test.name, m.Kind, test.v, got, want)
-			}
-			if m.TakesContext() != (m.Kind == "terraform") {
-				t.Errorf("a %s module takes the context: %t", m.Kind, m.TakesContext())
-			}
+// describe returns the constraints of an input, as its violations state them.
+func describe(input *module.Input) string {
+	var constraints []string
+
+	for _, probe := range []value.Value{value.Map{}, value.List{}, value.Float(0.5), value.Int(99), value.String("?")} {
+		violation := input.Validate(probe)
+		if violation == nil {
+			continue
+		}
+
+		constraint := strings.TrimSuffix(violation.Expected, ", not "+diag.KindName(probe.Kind()))
+		if !slices.Contains(constraints, constraint) {
+			constraints = append(constraints, constraint)
 		}
 	}
+
+	if len(constraints) == 0 {
+		constraints = []string{"Anything"}
+	}
+
+	if input.Required {
+		constraints = append(constraints, "Required")
+	}
+
+	return strings.Join(constraints, ". ") + "."
 }
 
-func TestMistakes(t *testing.T) {
+func TestParseErrors(t *testing.T) {
 	const notModule = "The module has neither inputs nor outputs. Pass its main.bicep, or all of its *.tf files."
-	for _, test := range []struct{ text, want string }{
-		{"param a string\nparam b string = [", `f:2: this "[" is never closed.`},
-		{"locals {\n  a = [\n}", "f:3: expected the start of an expression, but found an invalid expression token."},
-		{"# Inputs\nvariable \"a\" {\n  default = 1 2\n}", "f:3: an argument definition must end with a newline."},
-		{"{\n  \"a\": 1,\n}", "f:3: this is not valid JSON: invalid character '}' looking for beginning of object key string."},
+
+	tests := []struct{ contents, want string }{
+		{"param a string\nparam b string = [", `f:2:18: This "[" is never closed.`},
+		{"locals {\n  a = [\n}", "f:3:1: Expected the start of an expression, but found an invalid expression token."},
+		{"# Inputs\nvariable \"a\" {\n  default = 1 2\n}", "f:3:15: An argument definition must end with a newline."},
+		{
+			"{\n  \"a\": 1,\n}",
+			"f:3:1: This is not valid JSON: invalid character '}' looking for beginning of object key string.",
+		},
 		{`{"$schema": "https://aka.ms/bicep-registry-module-version-file-schema#", "version": "0.1"}`, notModule},
 		{"# variable \"a\" {}", notModule},
-	} {
-		if _, err := module.Read(map[string]string{"f": test.text}); err == nil || err.Error() != test.want {
-			t.Errorf("%s\ngot  %v\nwant %s", test.text, err, test.want)
+	}
+
+	for _, test := range tests {
+		_, err := module.Parse([]*source.File{source.NewFile("f", test.contents)})
+		if err == nil || err.Error() != test.want {
+			t.Errorf("Parse(%q) returns the error %v, want %s", test.contents, err, test.want)
 		}
 	}
 }
 
-func TestMatch(t *testing.T) {
-	for _, test := range []struct {
-		source, key string
-		want        bool
+func TestParameterNames(t *testing.T) {
+	type result struct{ IgnoresCase, AcceptsVersion, TakesContext bool }
+
+	for code, want := range map[string]result{
+		bicepModule:     {IgnoresCase: true},
+		terraformModule: {AcceptsVersion: true, TakesContext: true},
+	} {
+		m := parse(t, source.NewFile("", code))
+
+		got := result{m.Accepts("Name"), m.Accepts("version"), m.TakesContext()}
+		if got != want {
+			t.Errorf("%s: got %+v, want %+v", m.Language, got, want)
+		}
+	}
+}
+
+func TestMatchSource(t *testing.T) {
+	tests := []struct {
+		source, address string
+		want            bool
 	}{
 		{"ghcr.io/acme/redis:1.0", "ghcr.io/acme/redis:1.0", true},
 		{"ghcr.io/acme/redis:1.0", "ghcr.io/acme/redis", true},
@@ -178,9 +136,11 @@ func TestMatch(t *testing.T) {
 		{"git::https://example.com/redis?depth=1&ref=release/1.0", "git::https://example.com/redis", true},
 		{"git::https://example.com/redis//cluster?ref=v1", "git::https://example.com/redis", false},
 		{"git@example.com:acme/redis.git?ref=v1", "git@example.com:acme/redis.git", true},
-	} {
-		if got := module.Match(test.key, test.source); got != test.want {
-			t.Errorf("%s matches %s: %t", test.key, test.source, got)
+	}
+
+	for _, test := range tests {
+		if got := module.MatchSource(test.address, test.source); got != test.want {
+			t.Errorf("MatchSource(%q, %q) = %t, want %t", test.address, test.source, got, test.want)
 		}
 	}
 }

@@ -1,25 +1,24 @@
 // Copyright (c) The paramresolver Authors
 // SPDX-License-Identifier: MPL-2.0
 
-// Package paramresolver resolves the expressions in the parameters of Radius
-// recipes as Radius 0.62 does: {{context.resource.name}} becomes the name of the
-// resource.
+// Package paramresolver resolves the expressions in the parameters of Radius recipes:
+// {{context.resource.name}} becomes the name of the resource. It returns the same results as
+// pkg/recipes/paramresolver in Radius 0.62.
 //
-// [Resolver] resolves parameters against a context. [Expressions] finds and
-// parses those of one text, [Evaluate] gives the value of one, and [References]
-// lists what they read.
+// A [Resolver] resolves parameters against a context. Its stages are also available separately:
+// [Scan] finds and parses the expressions in a string, [Evaluate] computes the value of one, and
+// [Read] looks up a path.
 //
-// # Finding expressions
+// # Scanning
 //
-// "{{" opens an expression if a context path follows, outside of strings in
-// double quotes or backticks, before the first "}}", or before the first "}}"
-// outside double quotes. It ends at the latter or, if every "}}" is in quotes, at
-// the first one. Without any "}}" it is an error. A path begins with "context."
-// unless an ASCII letter or digit, "_", "." or "$" comes before it.
+// "{{" opens an expression if a context path follows, outside strings in double quotes or
+// backticks, before the first "}}" or before the first "}}" outside double quotes. The expression
+// ends at the latter or, if every "}}" is in quotes, at the first one. It is an error if there is
+// no "}}" at all. A path starts with "context.", unless an ASCII letter or digit, "_", "." or "$"
+// precedes it.
 //
-// Any other "{{" belongs to a template in another language: up to its first "}}",
-// it is text. The result of an expression is not searched again, and neither are
-// keys.
+// Any other "{{" belongs to a template in another language, and is passed through up to its first
+// "}}". Results and object keys are not scanned.
 //
 // # Grammar
 //
@@ -31,33 +30,35 @@
 //	primary  := STRING | NUMBER | "true" | "false" | "null" | PATH | "(" ternary ")"
 //
 //	PATH     := "context" ( "." SEGMENT )+
-//	STRING   := text between double quotes, as it is
+//	STRING   := characters between double quotes, without escape sequences
 //	NUMBER   := "-"? digits ( "." digits )?
 //
-// A SEGMENT has any characters but space, tab, CR, LF, dots, quotes, backticks,
-// brackets and !=&|?:<>+*%,. An integer is from -2^63 to 2^64-1, a decimal a
-// 64-bit float. An expression has at most 4,096 bytes between its braces, and 64
-// levels of ternaries, "!" and parentheses.
+// A SEGMENT consists of any characters except space, tab, CR, LF, dots, double quotes, backticks,
+// brackets and !=&|?:<>+*%,. An integer ranges from -2^63 to 2^64-1, and a decimal is a 64-bit
+// float. An expression has at most 4,096 bytes between its braces, and at most 64 levels of
+// ternaries, "!" and parentheses.
 //
 // # Evaluation
 //
-// Only what decides the result is evaluated. Null, false, "", 0 and empty objects
-// and lists count as false, and all else as true.
+// Evaluation is lazy. In a condition, null, false, "", 0 and empty collections are false, and all
+// other values are true.
 //
-// Two numbers compare as numbers, null equals only null, and anything else
-// compares by its text (see [value.Text]), but for objects and lists, which
-// compare with null alone.
+// Two numbers compare numerically, and null equals only null. Collections can be compared only with
+// null. All other values compare by their string form (see [value.Format]).
 //
-// A property that is not set is null, even below another one that is not, and so
-// is all of a connection that the resource does not have. A property whose name
-// is the whole path, dots included, comes before nested ones. Without an
-// application, its name and ID are empty text. Any other path that the context does
-// not set is an error.
+// An unset property is null, even below another unset one, and so is every field of a connection
+// that the resource does not have. A property whose name is the whole path, including its dots,
+// takes precedence over nested keys. Without an application, its name and ID are empty strings. Any
+// other path that the context lacks is an error.
 //
 // # Results
 //
-// A parameter that is one expression, apart from whitespace around it, becomes
-// its result, with its type. A string keeps the whitespace, unless the expression
-// is nothing but the path of a property. In other text, a result becomes text. A
-// result that is null is an error.
+// A string that is a single expression, apart from surrounding whitespace, is replaced by the typed
+// result. A string result keeps that whitespace, unless the expression is just the path of a
+// property. Inside a longer string, a result is converted to a string. A null result is an error.
+//
+// # Diagnostics
+//
+// Every diagnostic has an excerpt, which shows the expression and marks the offending part. No
+// diagnostic contains a value from the context.
 package paramresolver

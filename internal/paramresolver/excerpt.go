@@ -4,71 +4,126 @@
 package paramresolver
 
 import (
+	"fmt"
 	"regexp"
 	"strings"
 
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/diagnostic"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
-// Where a quote or a "}}" is missing, an expression goes on into what follows it, such as
-// a password in the same document. So a diagnostic shows only what must be the expression.
+// An expression that lacks a quote or its "}}" runs on into the rest of the string, which may be a
+// document with a password in it. This file decides how much of an expression a diagnostic may
+// show.
+
 var (
-	// opened matches the start of an expression up to its first path, which made it one.
-	opened = regexp.MustCompile(`^\{\{[\s{]*(?:[^,;{}\r\n]*?context\.[\pL\pN_.]*)?`)
-	// harmless matches a token but a string, and of a path the start: it can go on into a URL.
-	harmless = regexp.MustCompile(`^(?:[\pL\pN_.]+|[=?:&|!(]+)`)
-	quoted   = regexp.MustCompile(`"[^"]*"?`)
-	// literal matches a quoted text that no missing quote has made, with a parameter of Bicep
-	// in it or not, and braces the text "}}".
-	literal = regexp.MustCompile(`^"(?:[^"{}]|\$?\{[^"{}]*\}|\{\{[^"{}]*\}\})*"$`)
-	braces  = regexp.MustCompile(`([=?:&|!({]\s*)"\}\}"|"\}\}"(\s*[=?:&|!)}])`)
-	// anyPath matches a context path, which is never a secret.
-	anyPath = regexp.MustCompile(`context\.[\pL\pN_.]+`)
-	// list matches arguments or a list, in which there may be commas.
-	list = regexp.MustCompile(`\([^()\[\]{}:]*\)|\[[^()\[\]{}:]*\]`)
-	// foreign matches what leads to another value of a document: a comma, a brace, a
-	// semicolon, a line with a key, the end of a text, or an expression behind other text: not
-	// a template of Helm, which begins with a dot.
-	foreign = regexp.MustCompile(`[,}]|;\s*\S|\n\s*[\w-]+(?::| =)\s|(?:^|[^\s=?:&|!(]")_*[^"_][^"]*"$|[^\s"{](?s:.*)\{\{\s*(?:[^\s.]|$)`)
-	// swallowed matches a text that began in an expression and ends behind it.
-	swallowed = regexp.MustCompile(`"[^"{]*\}\}[^"]`)
+	// throughFirstPath matches the start of an expression up to the end of the path that made it
+	// one.
+	throughFirstPath = regexp.MustCompile(`^\{\{[\s{]*(?:[^,;{}\r\n]*?context\.[\pL\pN_.]*)?`)
+
+	// safeTokenPrefix matches an operator, a word, or the start of a path. The rest of a path token
+	// may be a URL that the expression ran into.
+	safeTokenPrefix = regexp.MustCompile(`^(?:[\pL\pN_.]+|[=?:&|!(]+)`)
+
+	// quotedText matches from a double quote to the next one, or to the end.
+	quotedText = regexp.MustCompile(`"[^"]*"?`)
+
+	// intendedString matches quoted text with balanced braces, which is unlikely to be the product
+	// of a missing quote.
+	intendedString = regexp.MustCompile(`^"(?:[^"{}]|\$?\{[^"{}]*\}|\{\{[^"{}]*\}\})*"$`)
+
+	// quotedClosing matches the string literal "}}" next to an operator.
+	quotedClosing = regexp.MustCompile(`([=?:&|!({]\s*)"\}\}"|"\}\}"(\s*[=?:&|!)}])`)
+
+	// contextPath matches a context path, which is never a secret.
+	contextPath = regexp.MustCompile(`context\.[\pL\pN_.]+`)
+
+	// bracketedList matches an argument list or an array, whose commas do not end the expression.
+	bracketedList = regexp.MustCompile(`\([^()\[\]{}:]*\)|\[[^()\[\]{}:]*\]`)
+
+	// nextValue matches the signs that another value of a document has started.
+	nextValue = regexp.MustCompile(strings.Join([]string{
+		`[,}]|;\s*\S`,                       // a separator
+		`\n\s*[\w-]+(?::| =)\s`,             // a line with a key
+		`(?:^|[^\s=?:&|!(]")_*[^"_][^"]*"$`, // the end of the enclosing string
+		`[^\s"{](?s:.*)\{\{\s*(?:[^\s.]|$)`, // another expression, but not a Helm template
+	}, "|"))
+
+	// runawayString matches a string that starts in an expression and ends after it.
+	runawayString = regexp.MustCompile(`"[^"{]*\}\}[^"]`)
 )
 
-// shown returns where what may be shown of a malformed expression ends, and a message for a
-// mistake behind that.
-func (p *parser) shown() (end int, message string) {
-	// What was parsed is the expression, but for a last string that a missing quote began.
-	parsed := max(len(opening), p.last.Start+len(harmless.FindString(p.source[p.last.Start:])))
-	blank := func(s string) string { return strings.Repeat("_", len(s)) }
-	source := braces.ReplaceAllString(p.source, `$1"__"$2`)
-	code := quoted.ReplaceAllStringFunc(source, func(s string) string {
-		if literal.MatchString(s) {
-			return blank(s)
+// safeLength returns how many bytes of a malformed expression may be shown, and reports whether
+// they end with closing braces.
+func (p *parser) safeLength() (length int, closed bool) {
+	// The consumed tokens belong to the expression. The exception is a final string, which a
+	// missing quote may have started.
+	parsed := p.previous.Start + len(safeTokenPrefix.FindString(p.source[p.previous.Start:]))
+	parsed = max(parsed, len(opening))
+
+	withStrings := quotedClosing.ReplaceAllString(p.source, `$1"__"$2`)
+	code := quotedText.ReplaceAllStringFunc(withStrings, func(s string) string {
+		if intendedString.MatchString(s) {
+			return mask(s)
 		}
 		return s
 	})
-	rest, _, isClosed := strings.Cut(code[parsed:], closing)
-	end = parsed + len(rest)
-	if strings.Count(source[parsed:end], `"`)%2 == 1 { // what is between two quotes may be no text
-		code = source
+
+	rest, _, closed := strings.Cut(code[parsed:], closing)
+	end := parsed + len(rest)
+
+	// With an odd number of quotes, the text between two of them may not be a string.
+	if strings.Count(withStrings[parsed:end], `"`)%2 == 1 {
+		code = withStrings
 	}
-	for code = anyPath.ReplaceAllStringFunc(code[:end], blank); list.MatchString(code); {
-		code = list.ReplaceAllStringFunc(code, blank)
+
+	code = contextPath.ReplaceAllStringFunc(code[:end], mask)
+	for bracketedList.MatchString(code) {
+		code = bracketedList.ReplaceAllStringFunc(code, mask)
 	}
-	if !isClosed || foreign.MatchString(code[parsed:]) {
-		return max(parsed, len(opened.FindString(p.source))), notClosed
+
+	if !closed || nextValue.MatchString(code[parsed:]) {
+		return max(parsed, len(throughFirstPath.FindString(p.source))), false
 	}
-	return end + len(closing), oddQuotes
+
+	return end + len(closing), true
 }
 
-// showing returns a diagnostic of an expression that parses, with what may be shown of it.
-func showing(d *diagnostic.Diagnostic, source string) *diagnostic.Diagnostic {
-	d.Source = source
-	if at := swallowed.FindStringIndex(source); at != nil {
-		d.Source = source[:at[1]-1]
+func mask(s string) string { return strings.Repeat("_", len(s)) }
+
+// SafeSource returns the part of the source that a diagnostic may show. It is shorter than the
+// source if the expression seems to run on into other data.
+func (e Expression) SafeSource() string {
+	text := e.Source
+	if e.Err != nil {
+		text = e.Err.Excerpt.Text
 	}
-	if d.Span.End > len(d.Source) {
-		d.Span = whole(d.Source)
+
+	if match := runawayString.FindStringIndex(text); match != nil {
+		return text[:match[1]-1]
 	}
-	return d
+
+	return text
+}
+
+// Excerpt returns the [Expression.SafeSource] with a span of the source marked. If the span is not
+// safe to show, the whole excerpt is marked instead.
+func (e Expression) Excerpt(span value.Span) diag.Excerpt {
+	text := e.SafeSource()
+	if span.End > len(text) {
+		span = value.SpanOf(text)
+	}
+
+	return diag.Excerpt{Text: text, Offset: e.Offset, Span: span}
+}
+
+// Warnf returns a warning about a span of the expression.
+func (e Expression) Warnf(span value.Span, format string, args ...any) *diag.Diagnostic {
+	return &diag.Diagnostic{Severity: diag.Warning, Excerpt: e.Excerpt(span), Message: fmt.Sprintf(format, args...)}
+}
+
+// errorAt returns an error about a span of an expression. Its excerpt has only the span, until a
+// caller that has the [Expression] completes it.
+func errorAt(span value.Span, format string, args ...any) *diag.Diagnostic {
+	return &diag.Diagnostic{Excerpt: diag.Excerpt{Span: span}, Message: fmt.Sprintf(format, args...)}
 }

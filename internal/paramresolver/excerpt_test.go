@@ -9,11 +9,12 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/exprcheck"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
-// documents have an expression at each {{}}, and a secret beside it.
+// documents have a placeholder {{}} for each expression, and a secret next to it.
 var documents = []string{
 	`{"a": "{{}}", "password": "HUNTER2", "b": "{{}}"}`,
 	`{"auth": {"user": "{{}}", "password": "HUNTER2"}}`,
@@ -44,7 +45,7 @@ var documents = []string{
 	"https://{{}}/?key=HUNTER2&name={{}}",
 }
 
-var inDocuments = []string{
+var embeddedExpressions = []string{
 	`{{context.resource.name}}`,
 	`{{context.resource.name == "S" ? 1 : 2}}`,
 	`{{context.resource.name == "S" ? "small" : "large"}}`,
@@ -56,27 +57,49 @@ var inDocuments = []string{
 	`{{resource.name == "S" ? 1 : 2}}`,
 }
 
-// No diagnostic shows what stands beside an expression, however that is broken.
+// No diagnostic shows the data next to an expression that has typos.
 func TestSecretsBesideExpressions(t *testing.T) {
-	context := value.Map{"resource": value.Map{"name": value.String("orders")}}
 	rapid.Check(t, func(t *rapid.T) {
-		text := rapid.SampledFrom(documents).Draw(t, "document")
-		broken := rapid.IntRange(1, strings.Count(text, "{{}}")).Draw(t, "broken")
-		for i := 1; strings.Contains(text, "{{}}"); i++ {
-			e := rapid.SampledFrom(inDocuments).Draw(t, "expression")
-			for n := rapid.IntRange(1, 3).Draw(t, "mistakes"); i == broken && n > 0; n-- {
-				from := rapid.IntRange(0, len(e)).Draw(t, "from")
-				to := rapid.IntRange(from, min(len(e), from+3)).Draw(t, "to")
-				e = e[:from] + rapid.SampledFrom([]string{"", "", `"`, " ", "}", "{", "'", "+"}).Draw(t, "instead") + e[to:]
+		document := rapid.SampledFrom(documents).Draw(t, "document")
+		count := strings.Count(document, "{{}}")
+		broken := rapid.IntRange(0, count-1).Draw(t, "broken")
+
+		for i := range count {
+			expression := rapid.SampledFrom(embeddedExpressions).Draw(t, "expression")
+			if i == broken {
+				expression = addTypos(t, expression)
 			}
-			text = strings.Replace(text, "{{}}", e, 1)
+
+			document = strings.Replace(document, "{{}}", expression, 1)
 		}
-		_, found := paramresolver.Resolver{Context: context}.Resolve(value.String(text))
-		found = append(found, paramresolver.Warnings(value.Map{text: value.String(text)})...)
-		for _, d := range found {
-			if strings.Contains(d.Source+d.Message, "HUNTER2") {
-				t.Errorf("%s\n%s", text, d.Detail())
-			}
-		}
+
+		checkSecretIsHidden(t, document)
 	})
+}
+
+func addTypos(t *rapid.T, s string) string {
+	replacements := rapid.SampledFrom([]string{"", "", `"`, " ", "}", "{", "'", "+"})
+
+	for range rapid.IntRange(1, 3).Draw(t, "typos") {
+		start := rapid.IntRange(0, len(s)).Draw(t, "start")
+		end := rapid.IntRange(start, min(len(s), start+3)).Draw(t, "end")
+		s = s[:start] + replacements.Draw(t, "replacement") + s[end:]
+	}
+
+	return s
+}
+
+func checkSecretIsHidden(t rapid.TB, document string) {
+	t.Helper()
+
+	context := value.Map{"resource": value.Map{"name": value.String("orders")}}
+
+	_, diags := paramresolver.Resolver{Context: context}.Resolve(value.String(document))
+	diags = append(diags, exprcheck.All(value.Map{document: value.String(document)})...)
+
+	for _, d := range diags {
+		if strings.Contains(d.Excerpt.Text+d.Text(), "HUNTER2") {
+			t.Errorf("a diagnostic about %#q shows the secret:\n%s%s", document, d.Excerpt, d.Text())
+		}
+	}
 }

@@ -4,140 +4,175 @@
 package provider_test
 
 import (
+	"encoding/json"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
+
+	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 )
 
-// languageCase has parameters and what Radius 0.62 makes of them in a context: the
-// result, or the expressions that fail.
-type languageCase struct {
-	Name       string
-	Context    any // that of the file, if it has none
-	Parameters any
-	Resolved   any
-	Errors     []wantedError
-	// Full is the same with all that is unknown.
-	Full *languageCase
+// A conformanceFile is a file in testdata/conformance.
+type conformanceFile struct {
+	Context any // the default for its cases
+	Cases   []conformanceCase
 }
 
-type wantedError struct{ Parameter, Expression string }
+// A conformanceCase has parameters and what Radius 0.62 makes of them in a context: the result, or
+// the expressions that fail.
+type conformanceCase struct {
+	Name       string
+	Context    any
+	Parameters any
+	Resolved   any
+	Errors     []struct{ Parameter, Expression string }
 
-// TestConformance resolves the cases in testdata/conformance with the function and,
-// where all is known, with the data source.
+	// Full is the same case after its unknown values have become known, if it has any.
+	Full *conformanceCase
+}
+
 func TestConformance(t *testing.T) {
-	files, err := filepath.Glob("testdata/conformance/*.json")
-	if err != nil || len(files) == 0 {
-		t.Fatal(files, err)
-	}
-	for _, path := range files {
-		data, err := os.ReadFile(path)
-		if err != nil {
-			t.Fatal(err)
-		}
-		var file struct {
-			Context any
-			Cases   []*languageCase
-		}
-		decodeInto(t, string(data), &file)
+	const directory = "testdata/conformance"
+
+	entries, err := os.ReadDir(directory)
+	noError(t, err)
+
+	for _, entry := range entries {
+		file := readConformanceFile(t, filepath.Join(directory, entry.Name()))
+
 		for _, c := range file.Cases {
 			if c.Context == nil {
 				c.Context = file.Context
 			}
-			t.Run(strings.TrimSuffix(filepath.Base(path), ".json")+"/"+c.Name, func(t *testing.T) {
-				if c.Full != nil {
+
+			t.Run(strings.TrimSuffix(entry.Name(), ".json")+"/"+c.Name, func(t *testing.T) {
+				c.testFunction(t)
+
+				if c.Full == nil {
+					c.testDataSource(t)
+				} else {
 					c.Full.Parameters = c.Parameters
-					c.Full.testFunction(t, nil)
-					c.testFunction(t, c.Full.Resolved)
-					return
+					c.Full.testFunction(t)
 				}
-				c.testFunction(t, nil)
-				c.testDataSource(t)
 			})
 		}
 	}
 }
 
-// testFunction calls resolve. What is unknown in the wanted result may be what it will
-// turn out to be in full.
-func (c *languageCase) testFunction(t *testing.T, full any) {
+func readConformanceFile(t *testing.T, path string) conformanceFile {
 	t.Helper()
-	got, failure := call(t, "resolve", c.Context, c.Parameters)
-	for _, want := range c.Errors {
-		if !strings.Contains(failure, want.Parameter) || !hasExcerpt(failure, want.Expression) {
-			t.Errorf("the error does not name %s and show %s: %s", want.Parameter, want.Expression, failure)
-		}
-	}
-	if len(c.Errors) == 0 && (failure != "" || !isWanted(normalized(c.Resolved), normalized(got), normalized(full))) {
-		t.Errorf("%s: got %s and the error %q, want %s", inJSON(c.Parameters), inJSON(got), failure, inJSON(c.Resolved))
-	}
+
+	f, err := os.Open(path)
+	noError(t, err)
+
+	defer f.Close()
+
+	decoder := json.NewDecoder(f)
+	decoder.UseNumber()
+
+	var file conformanceFile
+	noError(t, decoder.Decode(&file))
+
+	return file
 }
 
-func (c *languageCase) testDataSource(t *testing.T) {
+func (c conformanceCase) testFunction(t *testing.T) {
 	t.Helper()
-	attributes, diagnostics := read(t, "paramresolver_parameters", map[string]any{"context": c.Context, "parameters": c.Parameters})
+
 	if len(c.Errors) == 0 {
-		if inJSON(attributes["resolved"]) != inJSON(c.Resolved) {
-			t.Errorf("%s: got %s, want %s\n%s", inJSON(c.Parameters), inJSON(attributes["resolved"]), inJSON(c.Resolved), text(diagnostics))
+		got, want := call(t, "resolve", c.Context, c.Parameters), c.Resolved
+		if c.Full != nil {
+			want = refine(want, got, c.Full.Resolved)
 		}
+
+		checkEqual(t, got, want)
+
 		return
 	}
-	if attributes != nil {
-		t.Errorf("%s is no error", inJSON(c.Parameters))
-	}
+
+	message := callError(t, "resolve", c.Context, c.Parameters).Text
 	for _, want := range c.Errors {
-		found := false
-		for _, d := range diagnostics {
-			at := d.Attribute.String()
-			found = found || strings.Contains(at, `"`+want.Parameter+`"`) && strings.Contains(d.Summary, want.Parameter) && hasExcerpt(d.Detail, want.Expression)
-		}
-		if !found {
-			t.Errorf("no error on %s shows %s:\n%s", want.Parameter, want.Expression, text(diagnostics))
+		if !strings.Contains(message, want.Parameter) || !hasExcerpt(message, want.Expression) {
+			t.Errorf("the error does not name %s and show %s:\n%s", want.Parameter, want.Expression, message)
 		}
 	}
 }
 
-// hasExcerpt reports whether a message shows an expression: all of it, or 30 characters of
-// a long one.
+func (c conformanceCase) testDataSource(t *testing.T) {
+	t.Helper()
+
+	state, diags := read(t, "paramresolver_parameters", object{"context": c.Context, "parameters": c.Parameters})
+	if failed, wantFailure := state == nil, len(c.Errors) > 0; failed != wantFailure {
+		t.Fatalf("read failed: %t, want %t\n%s", failed, wantFailure, formatDiagnostics(diags))
+	}
+
+	if len(c.Errors) == 0 {
+		checkEqual(t, state["resolved"], c.Resolved)
+	}
+
+	for _, want := range c.Errors {
+		reported := slices.ContainsFunc(diags, func(d *tfprotov6.Diagnostic) bool {
+			return strings.Contains(d.Attribute.String(), `"`+want.Parameter+`"`) &&
+				strings.Contains(d.Summary, want.Parameter) &&
+				hasExcerpt(d.Detail, want.Expression)
+		})
+		if !reported {
+			t.Errorf("no error on %s shows %s:\n%s", want.Parameter, want.Expression, formatDiagnostics(diags))
+		}
+	}
+}
+
+// hasExcerpt reports whether a message shows an expression, or a part of a long one. It ignores
+// whitespace.
 func hasExcerpt(message, expression string) bool {
+	const minLength = 30
+
 	squeeze := func(s string) string { return strings.Join(strings.Fields(s), "") }
-	inside := squeeze(strings.TrimSuffix(strings.TrimPrefix(expression, "{{"), "}}"))
-	for i := 0; i == 0 || i+30 <= len(inside); i++ {
-		if strings.Contains(squeeze(message), inside[i:min(len(inside), i+30)]) {
+	message = squeeze(message)
+	body := squeeze(strings.TrimSuffix(strings.TrimPrefix(expression, "{{"), "}}"))
+	length := min(len(body), minLength)
+
+	for i := range len(body) - length + 1 {
+		if strings.Contains(message, body[i:i+length]) {
 			return true
 		}
 	}
+
 	return false
 }
 
-func isWanted(want, got, full any) bool {
-	if w, ok := want.(map[string]any); ok && w["$unknown"] != nil {
-		g, _ := got.(map[string]any)
-		return g["$unknown"] != nil || inJSON(got) == inJSON(full)
+// refine replaces each unknown value in want with its final value, unless it is also unknown in
+// got. The provider may know a result early, as long as it is the right one.
+func refine(want, got, final any) any {
+	if isUnknown(want) {
+		if isUnknown(got) {
+			return got
+		}
+
+		return final
 	}
+
 	switch want := want.(type) {
-	case map[string]any:
-		g, ok := got.(map[string]any)
-		f, _ := full.(map[string]any)
-		for name := range want {
-			ok = ok && isWanted(want[name], g[name], f[name])
+	case object:
+		for key := range want {
+			want[key] = refine(want[key], lookup(got, key), lookup(final, key))
 		}
-		return ok && len(g) == len(want)
-	case []any:
-		g, ok := got.([]any)
-		f, _ := full.([]any)
+	case tuple:
 		for i := range want {
-			if !ok || i >= len(g) {
-				return false
-			}
-			var element any
-			if i < len(f) {
-				element = f[i]
-			}
-			ok = isWanted(want[i], g[i], element)
+			want[i] = refine(want[i], index(got, i), index(final, i))
 		}
-		return ok && len(g) == len(want)
 	}
-	return inJSON(want) == inJSON(got)
+
+	return want
+}
+
+// index returns an element of a tuple, or nil.
+func index(v any, i int) any {
+	if elements, _ := v.(tuple); i < len(elements) {
+		return elements[i]
+	}
+
+	return nil
 }

@@ -10,8 +10,6 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/datasource/schema"
 	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/types"
-
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/recipecontext"
 )
 
 var _ datasource.DataSourceWithValidateConfig = (*contextDataSource)(nil)
@@ -20,31 +18,57 @@ type contextDataSource struct{}
 
 func newContextDataSource() datasource.DataSource { return &contextDataSource{} }
 
-func (d *contextDataSource) Metadata(_ context.Context, req datasource.MetadataRequest, resp *datasource.MetadataResponse) {
+func (d *contextDataSource) Metadata(
+	_ context.Context, req datasource.MetadataRequest, resp *datasource.MetadataResponse,
+) {
 	resp.TypeName = req.ProviderTypeName + "_context"
 }
 
 func (d *contextDataSource) Schema(_ context.Context, _ datasource.SchemaRequest, resp *datasource.SchemaResponse) {
 	attributes := map[string]schema.Attribute{
-		"properties":     schema.DynamicAttribute{Optional: true, MarkdownDescription: propertiesDescription},
-		"connections":    schema.DynamicAttribute{Optional: true, MarkdownDescription: connectionsDescription},
-		"resource_types": schema.DynamicAttribute{Optional: true, MarkdownDescription: resourceTypesDescription},
+		"properties": schema.DynamicAttribute{
+			Optional: true,
+			MarkdownDescription: "The properties that the developer sets on the resource, such as " +
+				"`{ size = \"S\" }`. They get the defaults of `resource_types`, and are validated as Radius " +
+				"validates them, except for ranges, patterns and lengths.",
+		},
+		"connections": schema.DynamicAttribute{
+			Optional: true,
+			MarkdownDescription: "The connected resources by the name of the connection: each is an object with " +
+				"`id`, and with `properties` if an expression reads them.",
+		},
+		"resource_types": schema.DynamicAttribute{
+			Optional: true,
+			MarkdownDescription: "The manifests of the resource types, as a map of file names to contents. " +
+				"Other files among them are ignored.",
+		},
 		"context": schema.DynamicAttribute{
-			Computed: true, Sensitive: true,
-			MarkdownDescription: "The recipe context, for `paramresolver_parameters`. It may have secrets in it, so all of it is sensitive. " +
-				"For `resolve`, build it with the function [`context`](" + docs + "functions/context).",
+			Computed:  true,
+			Sensitive: true,
+			MarkdownDescription: "The recipe context, for `paramresolver_parameters`. It may contain secrets, so " +
+				"all of it is sensitive. For `resolve`, build it with the function " +
+				"[`context`](" + docsURL + "functions/context).",
 		},
 		"sensitive_paths": schema.SetAttribute{
-			Computed: true, ElementType: types.StringType,
-			MarkdownDescription: "The paths of the properties that the resource type marks as sensitive, for `paramresolver_parameters`.",
+			Computed:    true,
+			ElementType: types.StringType,
+			MarkdownDescription: "The paths of the properties that the resource type marks as sensitive, " +
+				"for `paramresolver_parameters`.",
 		},
 	}
-	for _, p := range recipecontext.Parts {
-		attributes[p.Argument] = schema.StringAttribute{Required: p.IsRequired, Optional: !p.IsRequired, MarkdownDescription: p.Description}
+
+	for _, argument := range sectionArguments {
+		attributes[argument.name] = schema.StringAttribute{
+			Required:            argument.required,
+			Optional:            !argument.required,
+			MarkdownDescription: argument.description,
+		}
 	}
+
 	resp.Schema = schema.Schema{
-		MarkdownDescription: "Builds the recipe context that Radius would build for a resource. Nothing is looked up: the resource does not have to exist.",
-		Attributes:          attributes,
+		MarkdownDescription: "Builds the recipe context that Radius would build for a resource. " +
+			"Nothing is looked up: the resource does not have to exist.",
+		Attributes: attributes,
 	}
 }
 
@@ -52,27 +76,37 @@ func (d *contextDataSource) ValidateConfig(
 	ctx context.Context, req datasource.ValidateConfigRequest, resp *datasource.ValidateConfigResponse,
 ) {
 	var config types.Object
-	if resp.Diagnostics.Append(req.Config.Get(ctx, &config)...); !resp.Diagnostics.HasError() {
-		_, _, found := buildContext(fromTerraform(config))
-		report(onlyErrors(found), &resp.Diagnostics)
+
+	resp.Diagnostics.Append(req.Config.Get(ctx, &config)...)
+	if resp.Diagnostics.HasError() {
+		return
 	}
+
+	// Warnings are left to Read, because validation runs twice in a plan.
+	_, diags := buildContext(fromTerraform(config))
+	resp.Diagnostics.Append(attributeDiagnostics(diags.Errors())...)
 }
 
 func (d *contextDataSource) Read(ctx context.Context, req datasource.ReadRequest, resp *datasource.ReadResponse) {
 	var config types.Object
-	if resp.Diagnostics.Append(req.Config.Get(ctx, &config)...); resp.Diagnostics.HasError() {
+
+	resp.Diagnostics.Append(req.Config.Get(ctx, &config)...)
+	if resp.Diagnostics.HasError() {
 		return
 	}
-	built, typ, found := buildContext(fromTerraform(config))
-	if report(found, &resp.Diagnostics); resp.Diagnostics.HasError() {
+
+	built, diags := buildContext(fromTerraform(config))
+
+	resp.Diagnostics.Append(attributeDiagnostics(diags)...)
+	if resp.Diagnostics.HasError() {
 		return
 	}
-	paths := []string{}
-	if typ != nil {
-		paths = typ.SensitivePaths()
-	}
-	resp.Diagnostics.Append(resp.State.SetAttribute(ctx, path.Root("context"), toDynamic(built))...)
-	resp.Diagnostics.Append(resp.State.SetAttribute(ctx, path.Root("sensitive_paths"), paths)...)
-	// The state of every instance would have the manifests.
+
+	sensitive := append([]string{}, built.sensitivePaths...) // nil would become null
+
+	resp.Diagnostics.Append(resp.State.SetAttribute(ctx, path.Root("context"), toDynamic(built.value))...)
+	resp.Diagnostics.Append(resp.State.SetAttribute(ctx, path.Root("sensitive_paths"), sensitive)...)
+
+	// Otherwise the state would have a copy of the manifests for every instance.
 	resp.Diagnostics.Append(resp.State.SetAttribute(ctx, path.Root("resource_types"), types.DynamicNull())...)
 }

@@ -8,12 +8,12 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-framework/attr"
 	"github.com/hashicorp/terraform-plugin-framework/function"
-	"github.com/hashicorp/terraform-plugin-framework/types"
 
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/diagnostic"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/recipecontext"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
+
+var _ function.Function = (*contextFunction)(nil)
 
 type contextFunction struct{}
 
@@ -23,14 +23,19 @@ func (f *contextFunction) Metadata(_ context.Context, _ function.MetadataRequest
 	resp.Name = "context"
 }
 
-func (f *contextFunction) Definition(_ context.Context, _ function.DefinitionRequest, resp *function.DefinitionResponse) {
+func (f *contextFunction) Definition(
+	_ context.Context, _ function.DefinitionRequest, resp *function.DefinitionResponse,
+) {
 	resp.Definition = function.Definition{
-		Summary:             "Builds a recipe context from resource IDs",
-		MarkdownDescription: "Builds the recipe context that Radius would build for a resource. If an argument is not known until apply, only its part of the context is unknown.",
+		Summary: "Builds a recipe context from resource IDs",
+		MarkdownDescription: "Builds the recipe context that Radius would build for a resource. " +
+			"If an argument is unknown until apply, only its part of the context is unknown.",
 		Parameters: []function.Parameter{
 			function.DynamicParameter{
-				Name: "arguments", AllowUnknownValues: true,
-				MarkdownDescription: "An object with the arguments of the data source [`paramresolver_context`](" + docs + "data-sources/context).",
+				Name:               "arguments",
+				AllowUnknownValues: true,
+				MarkdownDescription: "An object with the arguments of the data source " +
+					"[`paramresolver_context`](" + docsURL + "data-sources/context).",
 			},
 		},
 		Return: function.DynamicReturn{},
@@ -38,25 +43,24 @@ func (f *contextFunction) Definition(_ context.Context, _ function.DefinitionReq
 }
 
 func (f *contextFunction) Run(ctx context.Context, req function.RunRequest, resp *function.RunResponse) {
-	var arguments attr.Value
-	if resp.Error = req.Arguments.Get(ctx, &arguments); resp.Error != nil {
+	var argument attr.Value
+
+	resp.Error = req.Arguments.Get(ctx, &argument)
+	if resp.Error != nil {
 		return
 	}
-	names := []string{}
-	for _, p := range recipecontext.Parts {
-		names = append(names, p.Argument)
-	}
-	given := fromTerraform(arguments)
-	if wrong := only("arguments", given, append(names, "properties", "connections", "resource_types")); wrong != nil {
-		resp.Error = functionError([]*diagnostic.Diagnostic{wrong})
+
+	arguments := fromTerraform(argument)
+	if err := checkKeys(value.PathOf("arguments"), arguments, contextArgumentNames()); err != nil {
+		resp.Error = functionError(diag.Diagnostics{err})
 		return
 	}
-	if value.IsUnknown(given) {
-		resp.Error = resp.Result.Set(ctx, types.DynamicUnknown())
+
+	built, diags := buildContext(arguments)
+	if diags.HasErrors() {
+		resp.Error = functionError(diags)
 		return
 	}
-	built, _, found := buildContext(given)
-	if resp.Error = functionError(found); resp.Error == nil {
-		resp.Error = resp.Result.Set(ctx, toDynamic(built))
-	}
+
+	resp.Error = resp.Result.Set(ctx, toDynamic(built.value))
 }

@@ -3,17 +3,20 @@
 
 package provider
 
-// docs is where the registry has the documentation. Descriptions link to it in
-// full, since an editor shows them too.
-const docs = "https://registry.terraform.io/providers/paramresolver/paramresolver/latest/docs/"
+// docsURL is the location of the documentation in the registry. Descriptions use absolute links,
+// because editors show them too.
+const docsURL = "https://registry.terraform.io/providers/paramresolver/paramresolver/latest/docs/"
 
-// Descriptions of what several objects take.
+// Descriptions of the attributes that several objects have.
 const (
-	contextDescription = "The recipe context: an object with any of `resource`, `application`, `environment`, `runtime`, `azure` and `aws`. " +
-		"[`context`](" + docs + "functions/context) builds one from resource IDs."
+	contextDescription = "The recipe context: an object with any of `resource`, `application`, `environment`, " +
+		"`runtime`, `azure` and `aws`. [`context`](" + docsURL + "functions/context) builds one from resource IDs."
 
-	parametersDescription = "The parameters by name, with values of any type. Expressions are resolved in all text, but not in keys. " +
-		"Pass them on in a variable of type `any`: `map(any)` would turn numbers into text."
+	parametersDescription = "The parameters by name, with values of any type. Expressions are resolved in all " +
+		"strings, but not in keys. Declare a variable for them as `any`: `map(any)` would convert numbers to strings."
 
-	anyParametersDescription = "Any value, usually an object of parameters by name. Expressions are found in all text in it, but not in keys."
+	anyParametersDescription = "Any value, usually an object of parameters by name. " +
+		"Expressions are recognized in all strings, but not in keys."
+
+	resolvedDescription = "The parameters, with each expression replaced by its result."
 )

@@ -13,6 +13,8 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
 )
 
+var _ function.Function = (*referencesFunction)(nil)
+
 type referencesFunction struct{}
 
 func newReferencesFunction() function.Function { return &referencesFunction{} }
@@ -21,13 +23,18 @@ func (f *referencesFunction) Metadata(_ context.Context, _ function.MetadataRequ
 	resp.Name = "references"
 }
 
-func (f *referencesFunction) Definition(_ context.Context, _ function.DefinitionRequest, resp *function.DefinitionResponse) {
+func (f *referencesFunction) Definition(
+	_ context.Context, _ function.DefinitionRequest, resp *function.DefinitionResponse,
+) {
 	resp.Definition = function.Definition{
-		Summary:             "Lists the context paths that expressions read",
-		MarkdownDescription: "Lists the context paths that the `{{context.*}}` expressions in a value read, in alphabetical order.",
+		Summary: "Lists the context paths that expressions read",
+		MarkdownDescription: "Lists the context paths that the `{{context.*}}` expressions in a value read, " +
+			"in alphabetical order.",
 		Parameters: []function.Parameter{
 			function.DynamicParameter{
-				Name: "parameters", AllowNullValue: true, AllowUnknownValues: true,
+				Name:                "parameters",
+				AllowNullValue:      true,
+				AllowUnknownValues:  true,
 				MarkdownDescription: anyParametersDescription,
 			},
 		},
@@ -37,14 +44,18 @@ func (f *referencesFunction) Definition(_ context.Context, _ function.Definition
 
 func (f *referencesFunction) Run(ctx context.Context, req function.RunRequest, resp *function.RunResponse) {
 	var parameters attr.Value
-	if resp.Error = req.Arguments.Get(ctx, &parameters); resp.Error != nil {
+
+	resp.Error = req.Arguments.Get(ctx, &parameters)
+	if resp.Error != nil {
 		return
 	}
-	references, known, malformed := paramresolver.References(fromTerraform(parameters))
-	resp.Error = functionError(ofParameters(malformed), "parameters")
+
+	references, complete, diags := paramresolver.References(fromTerraform(parameters))
+
 	switch {
-	case resp.Error != nil:
-	case known:
+	case diags.HasErrors():
+		resp.Error = functionError(forParameters(diags), "parameters")
+	case complete:
 		resp.Error = resp.Result.Set(ctx, references)
 	default:
 		resp.Error = resp.Result.Set(ctx, types.ListUnknown(types.StringType))

@@ -9,86 +9,102 @@ import (
 	"math"
 )
 
-// From converts what encoding/json and YAML libraries return for a text:
-// numbers as json.Number, or as Go's own.
+// From converts the result of decoding JSON or YAML into an any. Scalars that JSON lacks, such as
+// timestamps and infinities, become strings.
 func From(v any) Value {
 	switch v := v.(type) {
 	case nil:
 		return Null{}
+
 	case bool:
 		return Bool(v)
+
 	case string:
 		return String(v)
+
 	case float64:
 		if !math.IsNaN(v) && !math.IsInf(v, 0) {
 			return Float(v)
 		}
+
 	case json.Number, int, int64, uint64:
 		if n, ok := ParseNumber(fmt.Sprint(v)); ok {
 			return n
 		}
+
 	case map[string]any:
-		m := make(Map, len(v))
+		object := make(Map, len(v))
 		for key, element := range v {
-			m[key] = From(element)
+			object[key] = From(element)
 		}
-		return m
+
+		return object
+
 	case []any:
-		l := make(List, len(v))
+		array := make(List, len(v))
 		for i, element := range v {
-			l[i] = From(element)
+			array[i] = From(element)
 		}
-		return l
+
+		return array
 	}
+
 	return String(fmt.Sprint(v))
 }
 
-// Text returns a known value as Radius writes it into text: as Go prints what
-// JSON decodes to, in which every number is a 64-bit float. So 1000000 is
-// "1e+06", and an object "map[a:1]".
-func Text(v Value) string {
+// Format returns the string form of a wholly known value. Radius decodes values from JSON, which
+// makes every number a float64, and prints them with %v (pkg/recipes/paramresolver/resolver.go). So
+// 1000000 becomes "1e+06", and an object becomes "map[a:1]".
+func Format(v Value) string {
 	switch v := v.(type) {
 	case String:
 		return string(v)
 	case Number:
-		if v.literal != "" {
-			return v.literal
+		if v.digits != "" {
+			return v.digits
 		}
 	}
-	return fmt.Sprint(decoded(v))
+
+	return fmt.Sprint(native(v))
 }
 
-// Written returns a known value as people write it: as [Text] does, but a whole
-// number with all its digits.
-func Written(v Value) string {
+// Display is like [Format], but prints an integer with all of its digits, as a user would write it.
+func Display(v Value) string {
 	if n, ok := v.(Number); ok && n.IsInt() {
 		return n.float.Text('f', 0)
 	}
-	return Text(v)
+
+	return Format(v)
 }
 
-// decoded returns a value as JSON decodes it.
-func decoded(v Value) any {
+// native returns v as encoding/json would decode it.
+func native(v Value) any {
 	switch v := v.(type) {
 	case Bool:
 		return bool(v)
+
 	case Number:
 		return v.float64()
+
 	case String:
 		return string(v)
+
 	case Object:
-		m := make(map[string]any, v.Len())
+		object := make(map[string]any, v.Len())
 		for _, key := range v.Keys() {
-			element, _ := v.Element(key)
-			m[key] = decoded(element)
+			object[key] = native(v.Get(key))
 		}
-		return m
+
+		return object
+
 	case Array:
-		l := make([]any, v.Len())
-		for i := range l {
-			l[i] = decoded(v.Element(i))
+		array := make([]any, v.Len())
+		for i := range array {
+			array[i] = native(v.Index(i))
 		}
-		return l
+
+		return array
 	}
+
 	return nil
 }

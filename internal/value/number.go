@@ -10,72 +10,80 @@ import (
 	"strings"
 )
 
-// precision is the number of bits that Terraform gives a number.
-const precision = 512
+// Precision is the mantissa size of a Terraform number, in bits.
+const Precision = 512
 
-// Number is a number of any size.
+// A Number is an arbitrary-precision number.
 type Number struct {
 	float *big.Float
-	// literal is the text of a whole number that stands in an expression.
-	literal string
+
+	// digits is the decimal form of an integer literal, and "" for other numbers.
+	digits string
 }
 
-// Exactly returns the number with the exact value of f, which must not be
-// changed afterwards.
-func Exactly(f *big.Float) Number { return Number{float: f} }
+// Kind implements [Value].
+func (Number) Kind() Kind { return KindNumber }
 
-// Int returns the number with the value of i.
+// BigFloat returns f as a Number. The caller must not modify f afterwards.
+func BigFloat(f *big.Float) Number { return Number{float: f} }
+
+// Int returns i as a Number.
 func Int(i int64) Number { return Number{float: newFloat().SetInt64(i)} }
 
-// Float returns the number that a finite f was read from, so that Float(0.1) is
-// 0.1.
+// Float returns the shortest decimal that rounds to f, so that Float(0.1) equals Terraform's 0.1. f
+// must be finite.
 func Float(f float64) Number {
 	if f == math.Trunc(f) {
 		return Number{float: newFloat().SetFloat64(f)}
 	}
-	n, _ := ParseNumber(strconv.FormatFloat(f, 'g', -1, 64))
+
+	n, _ := ParseNumber(strconv.FormatFloat(f, 'g', -1, 64)) // a finite float always parses
+
 	return n
 }
 
-// ParseNumber returns the number that decimal digits stand for, with an
-// optional sign, decimal point and exponent. It reports false for any other
-// text.
-func ParseNumber(text string) (Number, bool) {
-	// To package big, "1p3" is 8, "0x1" is 1, and "Inf" is a number.
-	if strings.Trim(text, "0123456789+-.eE") != "" {
+// IntLiteral returns i as an integer literal of an expression. Radius keeps such a literal as an
+// integer, so [Format] prints all of its digits.
+func IntLiteral(i *big.Int) Number { return Number{float: newFloat().SetInt(i), digits: i.String()} }
+
+// ParseNumber parses a decimal number with an optional sign, fraction and exponent, and reports
+// whether s is one.
+func ParseNumber(s string) (Number, bool) {
+	// Package big would also accept "1p3", "0x1" and "Inf".
+	if strings.Trim(s, "0123456789+-.eE") != "" {
 		return Number{}, false
 	}
-	f, _, err := newFloat().Parse(text, 10)
+
+	f, _, err := newFloat().Parse(s, 10)
+
 	return Number{float: f}, err == nil && !f.IsInf()
 }
 
-// Literal returns a whole number of an expression, given as its digits. Unlike
-// any other number it keeps them as text: see [Text].
-func Literal(digits string) Number {
-	n, _ := ParseNumber(digits)
-	whole, _ := n.float.Int(nil)
-	n.literal = whole.String()
-	return n
-}
+func newFloat() *big.Float { return new(big.Float).SetPrec(Precision) }
 
-func newFloat() *big.Float { return new(big.Float).SetPrec(precision) }
-
-// Float returns the number as a float. It must not be changed.
+// Float returns the value of n. The caller must not modify it.
 func (n Number) Float() *big.Float { return n.float }
 
-// IsInt reports whether the number is whole.
+// IsInt reports whether n is an integer.
 func (n Number) IsInt() bool { return n.float.IsInt() }
 
-// Equal compares two whole numbers exactly, and any others as the 64-bit floats
-// that they are to Radius.
+// Int64 returns n as an int64, and reports whether the conversion is exact.
+func (n Number) Int64() (int64, bool) {
+	i, accuracy := n.float.Int64()
+	return i, accuracy == big.Exact
+}
+
+// Equal reports whether n equals other. Two integers are compared exactly, and any other pair as
+// the 64-bit floats that Radius has.
 func (n Number) Equal(other Number) bool {
 	if n.IsInt() && other.IsInt() {
 		return n.float.Cmp(other.float) == 0
 	}
+
 	return n.float64() == other.float64()
 }
 
 func (n Number) float64() float64 {
-	f, _ := n.float.Float64()
+	f, _ := n.float.Float64() // rounding is intended
 	return f
 }

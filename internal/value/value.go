@@ -1,7 +1,11 @@
 // Copyright (c) The paramresolver Authors
 // SPDX-License-Identifier: MPL-2.0
 
-// Package value is the small model of values that all other packages work on.
+// Package value defines the values that contexts, parameters and configuration files consist of.
+// The model is that of JSON, plus two ways for a value not to be available yet: it is [Unknown]
+// until Terraform applies a plan, or [Deferred] until Radius deploys a resource.
+//
+// Values are immutable.
 package value
 
 import (
@@ -9,173 +13,216 @@ import (
 	"slices"
 )
 
-// Value is a [Bool], a [Number], a [String], an [Object], an [Array], an
-// [Unknown], or null: see [IsNull].
+// A Value is a [Bool], [Number], [String], [Object], [Array], [Unknown] or [*Deferred], or is null
+// (see [IsNull]).
 //
-// Objects, arrays and unknown values are interfaces, so that a caller hands
-// over its own representation: what passes through comes back as the same value
-// that went in.
+// Objects, arrays and unknown values are interfaces, so that callers can supply their own
+// representation and get it back unchanged. The provider preserves Terraform types this way, and
+// package source preserves positions.
 type Value interface {
-	// Kind returns what the value is or, for an unknown value, what it will be.
+	// Kind returns the kind that the value has, or will have once it is known.
 	Kind() Kind
 }
 
-// Kind is what a value is, as messages name it.
-type Kind string
+// Kind is the JSON type of a value.
+type Kind int
 
-// The kinds of values. Any is the kind of an unknown value of which nothing is
-// known.
+// The kinds of values.
 const (
-	KindAny    Kind = "unknown"
-	KindNull   Kind = "null"
-	KindBool   Kind = "a bool"
-	KindNumber Kind = "a number"
-	KindString Kind = "a string"
-	KindObject Kind = "an object"
-	KindArray  Kind = "a list"
+	KindAny Kind = iota // an unknown or deferred value that may have any kind
+	KindNull
+	KindBool
+	KindNumber
+	KindString
+	KindObject
+	KindArray
 )
 
-// Null is the value null.
+// IsCollection reports whether k is [KindObject] or [KindArray].
+func (k Kind) IsCollection() bool { return k == KindObject || k == KindArray }
+
+// Null is the null value. Test for it with [IsNull], because callers may have null types of their
+// own.
 type Null struct{}
-
-// Bool is true or false.
-type Bool bool
-
-// String is text.
-type String string
-
-// Object is a value with named elements.
-type Object interface {
-	Value
-	Len() int
-	// Keys returns the names of all elements, sorted.
-	Keys() []string
-	// Element returns the element of that name, and whether there is one.
-	Element(key string) (Value, bool)
-	// With returns the object with these elements added or replaced. The object
-	// itself stays as it is.
-	With(changed map[string]Value) Value
-}
-
-// Array is a value with numbered elements.
-type Array interface {
-	Value
-	Len() int
-	Element(i int) Value
-	// With returns the array with the elements at these indexes replaced. The
-	// array itself stays as it is.
-	With(changed map[int]Value) Value
-}
-
-// Unknown is a value that is not known yet. It may turn out to be null.
-type Unknown interface {
-	Value
-	// MayHoldText reports whether there may be a string in the value.
-	MayHoldText() bool
-}
-
-// UnknownOf returns an unknown value of that kind.
-func UnknownOf(kind Kind) Unknown { return unknown(kind) }
-
-type unknown Kind
-
-func (u unknown) Kind() Kind { return Kind(u) }
-
-func (u unknown) MayHoldText() bool { return Kind(u) != KindBool && Kind(u) != KindNumber }
-
-// IsUnknown reports whether v itself is not known yet.
-func IsUnknown(v Value) bool {
-	_, ok := v.(Unknown)
-	return ok
-}
-
-// IsWhollyKnown reports whether v and all that is in it are known.
-func IsWhollyKnown(v Value) bool {
-	known := true
-	Transform(v, func(_ *Path, leaf Value) Value {
-		known = known && !IsUnknown(leaf)
-		return nil
-	})
-	return known
-}
-
-// IsNull reports whether v is nil or known to be null.
-func IsNull(v Value) bool { return v == nil || !IsUnknown(v) && v.Kind() == KindNull }
-
-// Element returns an element of an object: null if there is none, or if the
-// object is null, and unknown if it is not known, or if something under the key "..."
-// may have it. It reports false for a value that has no named elements.
-func Element(v Value, key string) (Value, bool) {
-	switch v := v.(type) {
-	case Object:
-		if element, ok := v.Element(key); ok {
-			return element, true
-		}
-		if more, _ := v.Element("..."); !IsNull(more) {
-			return UnknownOf(KindAny), true
-		}
-		return Null{}, true
-	case Unknown:
-		return UnknownOf(KindAny), true
-	}
-	return Null{}, IsNull(v)
-}
 
 // Kind implements [Value].
 func (Null) Kind() Kind { return KindNull }
 
+// IsNull reports whether v is null. A nil Value, which represents an absent element, counts as
+// null.
+func IsNull(v Value) bool { return v == nil || v.Kind() == KindNull }
+
+// Bool is a boolean value.
+type Bool bool
+
 // Kind implements [Value].
 func (Bool) Kind() Kind { return KindBool }
 
-// Kind implements [Value].
-func (Number) Kind() Kind { return KindNumber }
+// String is a string value.
+type String string
 
 // Kind implements [Value].
 func (String) Kind() Kind { return KindString }
 
-// Map is an [Object] held as a Go map.
+// A Collection is an [Object] or an [Array].
+type Collection interface {
+	Value
+
+	// Len returns the number of elements.
+	Len() int
+
+	// Open reports whether a deployment may add elements to those that the collection has now.
+	Open() bool
+}
+
+// An Object is a collection of elements with string keys.
+type Object interface {
+	Collection
+
+	// Keys returns the keys in sorted order, in a new slice.
+	Keys() []string
+
+	// Get returns the element with the given key, or nil if there is none.
+	Get(key string) Value
+
+	// With returns a copy of the object with the given elements added or replaced.
+	With(elements Map) Object
+}
+
+// An Array is a sequence of elements.
+type Array interface {
+	Collection
+
+	// Index returns the element at index i. It panics if i is out of range.
+	Index(i int) Value
+
+	// With returns a copy of the array with the given elements replaced.
+	With(elements map[int]Value) Array
+}
+
+// Map is an [Object] backed by a Go map.
 type Map map[string]Value
+
+// MapOf returns the elements of v in a new map, which is empty if v is not an object.
+func MapOf(v Value) Map {
+	elements := Map{}
+	if object, ok := v.(Object); ok {
+		for _, key := range object.Keys() {
+			elements[key] = object.Get(key)
+		}
+	}
+
+	return elements
+}
 
 // Kind implements [Value].
 func (Map) Kind() Kind { return KindObject }
 
-// Len implements [Object].
+// Len implements [Collection].
 func (m Map) Len() int { return len(m) }
+
+// Open implements [Collection].
+func (Map) Open() bool { return false }
 
 // Keys implements [Object].
 func (m Map) Keys() []string { return slices.Sorted(maps.Keys(m)) }
 
-// Element implements [Object].
-func (m Map) Element(key string) (Value, bool) {
-	v, ok := m[key]
-	return v, ok
-}
+// Get implements [Object].
+func (m Map) Get(key string) Value { return m[key] }
 
 // With implements [Object].
-func (m Map) With(changed map[string]Value) Value {
-	with := make(Map, len(m)+len(changed))
-	maps.Copy(with, m)
-	maps.Copy(with, changed)
-	return with
+func (m Map) With(elements Map) Object {
+	result := make(Map, len(m)+len(elements))
+	maps.Copy(result, m)
+	maps.Copy(result, elements)
+
+	return result
 }
 
-// List is an [Array] held as a Go slice.
+// List is an [Array] backed by a Go slice.
 type List []Value
 
 // Kind implements [Value].
 func (List) Kind() Kind { return KindArray }
 
-// Len implements [Array].
+// Len implements [Collection].
 func (l List) Len() int { return len(l) }
 
-// Element implements [Array].
-func (l List) Element(i int) Value { return l[i] }
+// Open implements [Collection].
+func (List) Open() bool { return false }
+
+// Index implements [Array].
+func (l List) Index(i int) Value { return l[i] }
 
 // With implements [Array].
-func (l List) With(changed map[int]Value) Value {
-	with := slices.Clone(l)
-	for i, v := range changed {
-		with[i] = v
+func (l List) With(elements map[int]Value) Array {
+	result := slices.Clone(l)
+	for i, element := range elements {
+		result[i] = element
 	}
-	return with
+
+	return result
+}
+
+// Has reports whether an element of l is [Equal] to v.
+func (l List) Has(v Value) bool {
+	return slices.ContainsFunc(l, func(element Value) bool { return Equal(element, v) })
+}
+
+// Lookup follows keys through nested objects and returns the value at the end. The result is never
+// nil. It is null if a key is absent or is applied to anything but an object. It is unknown or
+// deferred if a value on the way is, or if a key is absent from an open object.
+func Lookup(v Value, keys ...string) Value {
+	for _, key := range keys {
+		if object, ok := v.(Object); ok {
+			if element := object.Get(key); element != nil {
+				v = element
+				continue
+			}
+		}
+
+		if !IsKnown(v) || IsOpen(v) {
+			return Derive(KindAny, v)
+		}
+
+		return Null{}
+	}
+
+	if v == nil {
+		return Null{}
+	}
+
+	return v
+}
+
+// Equal reports whether two wholly known values have the same kind and contents.
+func Equal(a, b Value) bool {
+	switch a := a.(type) {
+	case Bool, String:
+		return a == b
+
+	case Number:
+		b, ok := b.(Number)
+		return ok && a.Equal(b)
+
+	case Object:
+		b, ok := b.(Object)
+		return ok && maps.EqualFunc(MapOf(a), MapOf(b), Equal)
+
+	case Array:
+		b, ok := b.(Array)
+		if !ok || a.Len() != b.Len() {
+			return false
+		}
+
+		for i := range a.Len() {
+			if !Equal(a.Index(i), b.Index(i)) {
+				return false
+			}
+		}
+
+		return true
+	}
+
+	return IsNull(a) && IsNull(b)
 }

@@ -1,0 +1,43 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+// Package acctest finds the Terraform or OpenTofu that acceptance tests run.
+package acctest
+
+import (
+	"os"
+	"os/exec"
+	"strings"
+	"testing"
+)
+
+// A CLI is an installation of Terraform or OpenTofu.
+type CLI struct {
+	Path       string
+	IsOpenTofu bool
+}
+
+// FindCLI returns the CLI that TF_ACC_TERRAFORM_PATH names, or else one from the PATH. It skips the
+// test if there is none.
+func FindCLI(t *testing.T) CLI {
+	t.Helper()
+
+	path := os.Getenv("TF_ACC_TERRAFORM_PATH")
+	for _, name := range []string{"terraform", "tofu"} {
+		if path == "" {
+			path, _ = exec.LookPath(name)
+		}
+	}
+
+	if path == "" {
+		t.Skip("There is neither Terraform nor OpenTofu on the PATH. `make test` builds one.")
+	}
+
+	//nolint:gosec // Whoever runs the tests chooses the CLI.
+	version, err := exec.CommandContext(t.Context(), path, "version").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	return CLI{Path: path, IsOpenTofu: strings.HasPrefix(string(version), "OpenTofu")}
+}

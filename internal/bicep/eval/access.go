@@ -1,0 +1,115 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package eval
+
+import (
+	"strings"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/syntax"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+func (s *scope) evalAccess(access *syntax.Access) (source.Node, error) {
+	key, err := s.evalInspected(access, access.Key)
+	if err != nil {
+		return source.Node{}, err
+	}
+
+	name := value.Format(key.Value)
+
+	switch decl := s.lookup(access.Base).(type) {
+	case *syntax.Import:
+		if decl.Wildcard {
+			return s.evalImport(decl, name, access.Key)
+		}
+
+	case *syntax.Resource:
+		// The name is the one property that is known without a deployment.
+		if body, ok := decl.Body.(*syntax.Object); ok && name == "name" {
+			if property, ok := body.Property(name); ok {
+				return (&scope{Evaluator: s.Evaluator}).evalOnce(property.Value)
+			}
+		}
+	}
+
+	if ident, ok := access.Base.(*syntax.Ident); ok && !s.isDeclared(ident) {
+		return source.Node{}, s.undeclared(ident, s.listResources())
+	}
+
+	base, err := s.eval(access.Base)
+	if err != nil {
+		return source.Node{}, err
+	}
+
+	if element := selectElement(base, key, access.FromEnd); element.Exists() {
+		return element, nil
+	}
+
+	return s.missingElement(access, base, name)
+}
+
+// selectElement returns the element of base with the given key or index, or the zero node if base
+// is not known to have one.
+func selectElement(base, key source.Node, fromEnd bool) source.Node {
+	array, isArray := base.Value.(value.Array)
+	if !isArray {
+		return property(base, value.Format(key.Value))
+	}
+
+	index, err := toInt(key)
+	if err != nil || array.Open() {
+		return source.Node{}
+	}
+
+	if fromEnd {
+		index = int64(array.Len()) - index
+	}
+
+	return base.Index(clamp(index, -1, array.Len()))
+}
+
+// property returns the property of an object, or the zero node. Bicep ignores the case of property
+// names.
+func property(object source.Node, name string) source.Node {
+	if element := object.Get(name); element.Exists() {
+		return element
+	}
+
+	for key, element := range object.Fields() {
+		if strings.EqualFold(key, name) {
+			return element
+		}
+	}
+
+	return source.Node{}
+}
+
+// missingElement returns the result of an access to an element that base does not have now.
+func (s *scope) missingElement(access *syntax.Access, base source.Node, name string) (source.Node, error) {
+	if err := requireKnown(base); err != nil {
+		return source.Node{}, err
+	}
+
+	switch {
+	case access.Safe, value.IsNull(base.Value) && isSafeChain(access.Base):
+		return nodeOf(value.Null{}), nil
+
+	case value.IsNull(base.Value):
+		// The base is usually a nullable parameter that a deployment sets.
+		return source.Node{}, ErrDeployTime
+
+	default:
+		err := s.errorf(ErrUndeclared, access.Key, "This value has no element %s.", diag.Quote(name))
+		return source.Node{}, err.Suggest(name, base.Keys())
+	}
+}
+
+// isSafeChain reports whether expr is a chain of accesses with a "?" in it, after which null
+// propagates.
+func isSafeChain(expr syntax.Expr) bool {
+	access, ok := expr.(*syntax.Access)
+	return ok && (access.Safe || isSafeChain(access.Base))
+}

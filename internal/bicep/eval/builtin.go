@@ -1,0 +1,171 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package eval
+
+import (
+	"slices"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+// builtins holds the built-in functions that are evaluated. A call of any other function is
+// deferred. They are documented at
+// https://learn.microsoft.com/azure/azure-resource-manager/bicep/bicep-functions.
+var builtins = map[string]builtin{
+	"any":          {params: []param{anyValue}, impl: builtinAny},
+	"bool":         {params: []param{aString}, impl: builtinBool},
+	"concat":       {params: []param{anyValue}, variadic: true, impl: builtinConcat},
+	"contains":     {params: []param{aPartialContainer, aKnownValue}, impl: builtinContains},
+	"empty":        {params: []param{aPartialContainer}, impl: builtinEmpty},
+	"endsWith":     {params: []param{aPartialString, aString}, impl: builtinEndsWith},
+	"filter":       {params: []param{anArray, aLambda}, impl: builtinFilter},
+	"first":        {params: []param{aSequence}, impl: builtinFirst},
+	"format":       {params: []param{aTemplate, anyValue}, optional: 1, variadic: true, impl: builtinFormat},
+	"guid":         {params: []param{aString}, variadic: true, impl: builtinHash},
+	"int":          {params: []param{aKnownValue}, impl: builtinInt},
+	"items":        {params: []param{anObject}, impl: builtinItems},
+	"join":         {params: []param{anArray, anyValue}, impl: builtinJoin},
+	"json":         {params: []param{aTemplate}, impl: builtinJSON},
+	"last":         {params: []param{aSequence}, impl: builtinLast},
+	"length":       {params: []param{aContainer}, impl: builtinLength},
+	"map":          {params: []param{anArray, aLambda}, impl: builtinMap},
+	"max":          {params: []param{aKnownValue}, variadic: true, impl: builtinMax},
+	"min":          {params: []param{aKnownValue}, variadic: true, impl: builtinMin},
+	"range":        {params: []param{anInteger, anInteger}, impl: builtinRange},
+	"replace":      {params: []param{aTemplate, aString, anyValue}, edits: true, impl: builtinReplace},
+	"shallowMerge": {params: []param{anArray}, impl: builtinShallowMerge},
+	"skip":         {params: []param{aSequence, anInteger}, impl: builtinSkip},
+	"split":        {params: []param{aPartialString, aString}, impl: builtinSplit},
+	"startsWith":   {params: []param{aPartialString, aString}, impl: builtinStartsWith},
+	"string":       {params: []param{anyValue}, impl: builtinString},
+	"substring":    {params: []param{aString, anInteger, anInteger}, optional: 1, impl: builtinSubstring},
+	"take":         {params: []param{aSequence, anInteger}, impl: builtinTake},
+	"toLower":      {params: []param{aString}, impl: builtinToLower},
+	"toObject":     {params: []param{anArray, aLambda, aLambda}, optional: 1, impl: builtinToObject},
+	"toUpper":      {params: []param{aString}, impl: builtinToUpper},
+	"trim":         {params: []param{aTemplate}, edits: true, impl: builtinTrim},
+	"union":        {params: []param{anyValue}, variadic: true, impl: builtinUnion},
+	"uniqueString": {params: []param{aString}, variadic: true, impl: builtinHash},
+}
+
+// A builtin is a built-in function. The evaluator checks each call against the signature, and
+// defers it if an argument does not match or is not known.
+type builtin struct {
+	params   []param
+	optional int  // how many of the last parameters may be omitted
+	variadic bool // whether the last parameter may be repeated
+
+	// edits marks a function that changes a part of its first argument. A call that changes nothing
+	// must have been meant for other contents, and counts as an [Inspection].
+	edits bool
+
+	// impl computes the result, which needs no position. An error defers the call. The elements of
+	// a known collection may still be unknown or deferred; use [requireWhollyKnown] before
+	// examining them.
+	impl func(args []argument) (source.Node, error)
+}
+
+// accepts reports whether the function can be called with n arguments.
+func (b builtin) accepts(n int) bool {
+	return n >= len(b.params)-b.optional && (b.variadic || n <= len(b.params))
+}
+
+// param returns the parameter for the argument at index i.
+func (b builtin) param(i int) param { return b.params[min(i, len(b.params)-1)] }
+
+// A param is a parameter of a built-in function.
+type param struct {
+	kinds []value.Kind // the accepted kinds, or nil for all
+	use   use
+}
+
+// A use is what a function does with an argument.
+type use int
+
+const (
+	inspected       use = iota // it examines the argument, which must be known
+	inspectedInPart            // it examines the argument, which may also be a partial string
+	expanded                   // it copies most of a known string to the result, which is not an Inspection
+	copied                     // it copies the argument to the result, so the argument may be deferred
+	called                     // the argument is a lambda
+)
+
+var (
+	stringKind     = []value.Kind{value.KindString}
+	containerKinds = []value.Kind{value.KindString, value.KindArray, value.KindObject, value.KindNull}
+
+	aKnownValue       = param{}
+	aString           = param{kinds: stringKind}
+	anInteger         = param{kinds: []value.Kind{value.KindNumber}}
+	anArray           = param{kinds: []value.Kind{value.KindArray}}
+	anObject          = param{kinds: []value.Kind{value.KindObject}}
+	aSequence         = param{kinds: []value.Kind{value.KindString, value.KindArray}}
+	aContainer        = param{kinds: containerKinds}
+	aPartialString    = param{kinds: stringKind, use: inspectedInPart}
+	aPartialContainer = param{kinds: containerKinds, use: inspectedInPart}
+	aTemplate         = param{kinds: stringKind, use: expanded}
+	anyValue          = param{use: copied}
+	aLambda           = param{use: called}
+)
+
+// check returns the reason for deferring a call that passes n for p, or nil.
+func (p param) check(n source.Node) error {
+	if p.use == copied {
+		return nil
+	}
+
+	if p.use == inspectedInPart && hasKnownText(n) {
+		return nil
+	}
+
+	if err := requireKnown(n); err != nil {
+		return err
+	}
+
+	if p.kinds == nil {
+		return nil
+	}
+
+	if !slices.Contains(p.kinds, n.Value.Kind()) {
+		return ErrUnsupported
+	}
+
+	if n.Value.Kind() == value.KindNumber {
+		_, err := toInt(n)
+		return err
+	}
+
+	return nil
+}
+
+// An argument is a value or a lambda that matches its [param].
+type argument struct {
+	source.Node
+	lambda closure
+}
+
+// text returns a known or partial string argument.
+func (a argument) text() value.Text {
+	text, _ := value.TextOf(a.Value) // checked by param.check
+	return text
+}
+
+// string returns a known string argument.
+func (a argument) string() string { return a.text().Source }
+
+// int returns an integer argument.
+func (a argument) int() int64 {
+	i, _ := toInt(a.Node) // checked by param.check
+	return i
+}
+
+func nodesOf(args []argument) []source.Node {
+	nodes := make([]source.Node, len(args))
+	for i, arg := range args {
+		nodes[i] = arg.Node
+	}
+
+	return nodes
+}

@@ -1,0 +1,233 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+// Package eval evaluates Bicep expressions before a deployment.
+//
+// Evaluation always produces a value. An expression that cannot be computed becomes a
+// [value.Deferred], and the values around it are not affected. Its reason is, or joins, the
+// following errors:
+//
+//   - an [*UnsetParameterError], [*UnknownFunctionError], [ErrDeployTime] or
+//     [ErrUnsupported], none of which means that the file is invalid;
+//   - a [*diag.Diagnostic] that the user should see, which [Diagnostics] collects.
+//     Its cause is [ErrUndeclared], [ErrInvalid], [ErrSkipped] or
+//     [source.ErrSyntax], unless a hook of the [Config] returned it.
+//
+// An expression that depends on an unknown parameter is unknown.
+package eval
+
+import (
+	"cmp"
+	"maps"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/syntax"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+// Config connects an [Evaluator] to its caller. Every field is optional.
+type Config struct {
+	// Files provides the files that are imported or loaded.
+	Files Files
+
+	// Parameters holds values for parameters. One that is absent or null has its default.
+	Parameters value.Map
+
+	// Resource returns what a reference to a resource evaluates to, or nil if nothing but its name
+	// is known.
+	Resource func(*syntax.Resource) value.Value
+
+	// Advice maps an undeclared name to the sentence that tells users how to fix it.
+	Advice map[string]string
+
+	// OnInspect is called before an operation examines the contents of a string. If it returns an
+	// error, the operation is deferred for that reason.
+	OnInspect func(Inspection) error
+
+	// OnDefer is called when an expression is deferred without a diagnostic. If it returns an
+	// error, that becomes an additional reason.
+	OnDefer func(Deferral) error
+}
+
+// Files gives an [Evaluator] access to other files.
+type Files interface {
+	// Open returns the file that a path in another file refers to, or nil if it is not available.
+	Open(from *source.File, path string) *source.File
+
+	// Parse returns the syntax tree of a file, and the same one each time.
+	Parse(*source.File) *syntax.File
+}
+
+// An Inspection is an operation whose result depends on the contents of a string.
+type Inspection struct {
+	Operation syntax.Expr // a [*syntax.Call], [*syntax.Binary], [*syntax.Access] or [*syntax.For]
+	Operand   syntax.Expr
+	Value     source.Node // the value of Operand: a known or partial string
+}
+
+// A Deferral is an expression that could not be computed.
+type Deferral struct {
+	Expr   syntax.Expr
+	Reason error
+
+	// Literals holds the string literals in Expr, and References the values of the parameters,
+	// variables and imports that it mentions.
+	Literals, References []source.Node
+}
+
+// An Evaluator evaluates the expressions of one file with one set of parameter values. It computes
+// each declaration at most once, and is not safe for concurrent use.
+type Evaluator struct {
+	file   *syntax.File
+	config Config
+
+	values map[syntax.Expr]source.Node // the initializers that have been evaluated
+	types  map[*syntax.TypeDecl]Type
+	active map[syntax.Node]bool // the initializers and functions being evaluated
+
+	// imported is shared by the evaluators of all files that one file imports.
+	imported map[*syntax.File]*Evaluator
+}
+
+// New returns an evaluator for a file.
+func New(file *syntax.File, config Config) *Evaluator {
+	return &Evaluator{
+		file:     file,
+		config:   config,
+		values:   map[syntax.Expr]source.Node{},
+		types:    map[*syntax.TypeDecl]Type{},
+		active:   map[syntax.Node]bool{},
+		imported: map[*syntax.File]*Evaluator{},
+	}
+}
+
+// Eval returns the value of a top-level expression of the file.
+func (e *Evaluator) Eval(expr syntax.Expr) source.Node { return (&scope{Evaluator: e}).value(expr) }
+
+// Condition returns the condition of a resource, which is true if it has none, and any diagnostic
+// from evaluating it.
+func (e *Evaluator) Condition(resource *syntax.Resource) (value.Value, *diag.Diagnostic) {
+	if resource.Condition == nil {
+		return value.Bool(true), nil
+	}
+
+	condition := e.Eval(resource.Condition).Value
+
+	return condition, Diagnostic(condition)
+}
+
+// Body returns the body of a resource, positioned at its declaration. It returns a diagnostic if
+// the body is neither an object nor unknown.
+func (e *Evaluator) Body(resource *syntax.Resource) (source.Node, *diag.Diagnostic) {
+	body := e.Eval(resource.Body)
+	body.Key = resource.Range()
+
+	if body.IsObject() || value.IsUnknown(body.Value) {
+		return body, nil
+	}
+
+	notObject := e.errorf(ErrInvalid, resource.Body, "The body of a resource must be an object literal: { name: … }.")
+
+	return body, cmp.Or(Diagnostic(body.Value), notObject)
+}
+
+func (e *Evaluator) errorf(cause error, at syntax.Node, format string, args ...any) *diag.Diagnostic {
+	return e.file.Source.Errorf(cause, at.Range(), format, args...)
+}
+
+// A scope evaluates expressions with a set of local variables.
+type scope struct {
+	*Evaluator
+
+	// locals holds the variables of enclosing loops, lambdas and functions.
+	locals map[string]source.Node
+
+	// inDefault reports whether the expression is part of a parameter's default.
+	inDefault bool
+}
+
+// bind returns a nested scope in which names refer to values, pair by pair.
+func (s *scope) bind(names []string, values []source.Node) *scope {
+	inner := *s
+	inner.locals = make(map[string]source.Node, len(s.locals)+len(names))
+	maps.Copy(inner.locals, s.locals)
+
+	for i := range min(len(names), len(values)) {
+		inner.locals[names[i]] = values[i]
+	}
+
+	return &inner
+}
+
+// value evaluates an expression that can be deferred on its own, such as the value of a property.
+// Operands use [scope.eval] instead, so that an error defers the whole operation.
+func (s *scope) value(expr syntax.Expr) source.Node {
+	n, err := s.eval(expr)
+	if err != nil {
+		return s.deferred(expr, err)
+	}
+
+	return n
+}
+
+// eval evaluates an expression, or returns the reason why it cannot.
+func (s *scope) eval(expr syntax.Expr) (n source.Node, err error) {
+	switch expr := expr.(type) {
+	case *syntax.Literal:
+		n = nodeOf(expr.Value)
+	case *syntax.String:
+		n = s.buildString(expr, s.interpolate)
+	case *syntax.Ident:
+		n, err = s.evalIdent(expr)
+	case *syntax.Access:
+		n, err = s.evalAccess(expr)
+	case *syntax.Call:
+		n, err = s.evalCall(expr)
+	case *syntax.Unary:
+		n, err = s.evalUnary(expr)
+	case *syntax.Binary:
+		n, err = s.evalBinary(expr)
+	case *syntax.Ternary:
+		n, err = s.evalTernary(expr)
+	case *syntax.Array:
+		n, err = s.evalArray(expr)
+	case *syntax.Object:
+		n, err = s.evalObject(expr)
+	case *syntax.For:
+		n, err = s.evalFor(expr)
+	default: // a lambda that is not the argument of a built-in function
+		err = ErrUnsupported
+	}
+
+	// A computed value is positioned at the expression that computed it.
+	n.Range = cmp.Or(n.Range, expr.Range())
+
+	return n, err
+}
+
+// inspect tells the caller that operation is about to examine v, the value of operand.
+func (s *scope) inspect(operation, operand syntax.Expr, v source.Node) error {
+	if _, isString := value.TextOf(v.Value); !isString || s.config.OnInspect == nil {
+		return nil
+	}
+
+	return s.config.OnInspect(Inspection{Operation: operation, Operand: operand, Value: v})
+}
+
+// evalInspected evaluates an operand that operation examines, and that must be known.
+func (s *scope) evalInspected(operation, operand syntax.Expr) (source.Node, error) {
+	n, err := s.eval(operand)
+	if err != nil {
+		return n, err
+	}
+
+	if err := s.inspect(operation, operand, n); err != nil {
+		return n, err
+	}
+
+	return n, requireKnown(n)
+}
+
+// nodeOf returns a node for a computed value. It has no position yet.
+func nodeOf(v value.Value) source.Node { return source.Node{Value: v} }

@@ -1,0 +1,158 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package eval
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/syntax"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+// namespaces are the names that every file has without declaring them.
+var namespaces = []string{"az", "sys"}
+
+// lookup returns the declaration that expr refers to. It returns nil unless expr is an identifier
+// that no local variable shadows.
+func (s *scope) lookup(expr syntax.Expr) syntax.Decl {
+	ident, ok := expr.(*syntax.Ident)
+	if !ok || s.locals[ident.Name].Exists() {
+		return nil
+	}
+
+	return s.file.Lookup(ident.Name)
+}
+
+func (s *scope) evalIdent(ident *syntax.Ident) (source.Node, error) {
+	if local, ok := s.locals[ident.Name]; ok {
+		return local, nil
+	}
+
+	if !s.isDeclared(ident) {
+		return source.Node{}, s.undeclared(ident, fmt.Sprintf("For a string, add single quotes: '%s'.", ident.Name))
+	}
+
+	return s.evalDecl(s.file.Lookup(ident.Name))
+}
+
+func (s *scope) isDeclared(ident *syntax.Ident) bool {
+	return s.locals[ident.Name].Exists() || s.file.Lookup(ident.Name) != nil || slices.Contains(namespaces, ident.Name)
+}
+
+// undeclared returns the error for an undeclared name. It includes the advice unless a declared
+// name is similar.
+func (s *scope) undeclared(ident *syntax.Ident, advice string) error {
+	err := s.errorf(ErrUndeclared, ident, "The name %s is not declared.", diag.Quote(ident.Name))
+
+	if specific, ok := s.config.Advice[ident.Name]; ok {
+		err.Advice = specific
+		return err
+	}
+
+	return err.Suggest(ident.Name, append(s.file.Symbols(), namespaces...)).OrAdvise(advice)
+}
+
+// listResources returns a sentence that names the resources of the file, or "".
+func (e *Evaluator) listResources() string {
+	var names []string
+	for _, resource := range syntax.DeclsOf[*syntax.Resource](e.file) {
+		names = append(names, resource.Symbol())
+	}
+
+	if len(names) == 0 {
+		return ""
+	}
+
+	return "The file has " + diag.QuotedList(names, "and") + "."
+}
+
+// evalDecl returns the value of a declared name.
+func (e *Evaluator) evalDecl(decl syntax.Decl) (source.Node, error) {
+	switch decl := decl.(type) {
+	case *syntax.Param:
+		return e.evalParam(decl)
+
+	case *syntax.Var:
+		return (&scope{Evaluator: e}).evalOnce(decl.Value)
+
+	case *syntax.Import:
+		if decl.Wildcard {
+			return source.Node{}, ErrUnsupported
+		}
+
+		return e.evalImport(decl, decl.Original, decl)
+
+	case *syntax.Resource:
+		if e.config.Resource != nil {
+			if v := e.config.Resource(decl); v != nil {
+				return nodeOf(v), nil
+			}
+		}
+
+	case *syntax.BadDecl:
+		return source.Node{}, decl.Err
+	}
+
+	return source.Node{}, ErrDeployTime
+}
+
+// evalOnce evaluates the initializer of a declaration, and caches its value.
+func (s *scope) evalOnce(initializer syntax.Expr) (source.Node, error) {
+	if n, ok := s.values[initializer]; ok {
+		return n, nil
+	}
+
+	if s.active[initializer] {
+		return source.Node{}, s.errorf(ErrInvalid, initializer, "This depends on itself.")
+	}
+
+	s.active[initializer] = true
+	defer delete(s.active, initializer)
+
+	n := s.value(initializer)
+	s.values[initializer] = n
+
+	return n, nil
+}
+
+func (e *Evaluator) evalParam(param *syntax.Param) (source.Node, error) {
+	name, declared := param.Symbol(), e.typeOf(param.Type)
+
+	switch given := e.config.Parameters[name]; {
+	case !value.IsNull(given):
+		return source.Node{Value: convert(given, declared.Kind), Origin: source.Origin{Parameter: true}}, nil
+	case param.Default != nil:
+		return (&scope{Evaluator: e, inDefault: true}).evalOnce(param.Default)
+	case declared.Nullable:
+		return nodeOf(value.Null{}), nil
+	default:
+		unset := &value.Deferred{Source: "${" + name + "}", Type: declared.Kind, Reason: &UnsetParameterError{name}}
+		return nodeOf(unset), nil
+	}
+}
+
+// convert converts a scalar to the declared kind of its parameter, if it can. Values from a command
+// line or from a Terraform map are strings, whatever their meaning.
+func convert(v value.Value, kind value.Kind) value.Value {
+	switch v := v.(type) {
+	case value.String:
+		if number, ok := value.ParseNumber(string(v)); ok && kind == value.KindNumber {
+			return number
+		}
+
+		if kind == value.KindBool && (v == "true" || v == "false") {
+			return value.Bool(v == "true")
+		}
+
+	case value.Number, value.Bool:
+		if kind == value.KindString {
+			return value.String(value.Display(v))
+		}
+	}
+
+	return v
+}

@@ -1,0 +1,46 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package eval_test
+
+import "testing"
+
+var operatorTests = []exprTest{
+	{"!true || true", "true"},
+	{"true || false && false", "true"},
+	{"false == false && false", "false"},
+	{"'a' == 'A'", "false"},
+	{"'a' != 'A'", "true"},
+	{"'a' =~ 'A'", "true"},
+	{"1 == 1", "true"},
+	{"'1' == 1", "false"},
+	{"null == null", "true"},
+	{"null ?? null ?? 'a-{{context.resource.name}}'", `"a-{{context.resource.name}}"`},
+	{"true || fail('a')", "true"},
+	{"false && fail('b')", "false"},
+	{"'c' ?? fail('d')", `"c"`},
+	{"true ? 'e' : fail('f')", `"e"`},
+	{"false ? 1 : true ? 2 : 3", "2"},
+	{
+		`region == 'us'
+  // Comments may be anywhere.
+  ? { a: 1 }
+  : { b: (region == 'eu' && (
+      true || false
+    )) }`,
+		`{"b": true}`,
+	},
+	{"5 + 2 * 3 - 1", "10"},
+	{"7 / 2", "3"},
+	{"-7 % 3", "-1"},
+	{"1 < 2", "true"},
+	{"2 <= 1", "false"},
+	{"2 > 1", "true"},
+	{"1 >= 2", "false"},
+	{"'a' !~ 'A'", "false"},
+	{"1 / 0", `"${1 / 0}"`},
+	{"9223372036854775807 + 1", `"${9223372036854775807 + 1}"`},
+	{"'a${password}' == ''", "false"},
+}
+
+func TestOperators(t *testing.T) { runExprTests(t, operatorTests) }

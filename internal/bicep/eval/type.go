@@ -1,0 +1,121 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package eval
+
+import (
+	"slices"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/syntax"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+// A Type is the outermost level of a declared type.
+type Type struct {
+	// Kind is [value.KindAny] for a type that is imported or derived from another. Bicep's only
+	// numbers are integers.
+	Kind value.Kind
+
+	// Allowed lists the only values of the type, or is nil if any value of the kind is allowed.
+	Allowed value.List
+
+	Nullable bool
+}
+
+var primitiveKinds = map[string]value.Kind{
+	"string": value.KindString,
+	"int":    value.KindNumber,
+	"bool":   value.KindBool,
+	"object": value.KindObject,
+	"array":  value.KindArray,
+}
+
+// TypeOf returns the type of a parameter, including its @allowed decorator.
+func (e *Evaluator) TypeOf(param *syntax.Param) Type {
+	t := e.typeOf(param.Type)
+
+	// On an array, the decorator constrains the elements.
+	allowed := param.Decorators.Find("allowed")
+	if allowed == nil || len(allowed.Args) != 1 || t.Kind == value.KindArray {
+		return t
+	}
+
+	if list := e.Eval(allowed.Args[0]); value.IsWhollyKnown(list.Value) {
+		t.Allowed = nil
+		for _, item := range list.Items() {
+			t.Allowed = append(t.Allowed, item.Value)
+		}
+	}
+
+	return t
+}
+
+func (e *Evaluator) typeOf(expr syntax.Type) Type {
+	switch expr := expr.(type) {
+	case *syntax.NamedType:
+		return e.namedType(expr.Name)
+
+	case *syntax.LiteralType:
+		if value.IsNull(expr.Value) {
+			return Type{Kind: value.KindNull, Nullable: true}
+		}
+
+		return Type{Kind: expr.Value.Kind(), Allowed: value.List{expr.Value}}
+
+	case *syntax.NullableType:
+		t := e.typeOf(expr.Base)
+		t.Nullable = true
+
+		return t
+
+	case *syntax.UnionType:
+		t := e.typeOf(expr.Members[0])
+		for _, member := range expr.Members[1:] {
+			t = unionOf(t, e.typeOf(member))
+		}
+
+		return t
+
+	case *syntax.ArrayType, *syntax.TupleType:
+		return Type{Kind: value.KindArray}
+	case *syntax.ObjectType:
+		return Type{Kind: value.KindObject}
+	default:
+		return Type{}
+	}
+}
+
+func (e *Evaluator) namedType(name string) Type {
+	decl, ok := e.file.Lookup(name).(*syntax.TypeDecl)
+	if !ok {
+		return Type{Kind: primitiveKinds[name]}
+	}
+
+	if _, ok := e.types[decl]; !ok {
+		e.types[decl] = Type{} // ends the recursion of a type that refers to itself
+		e.types[decl] = e.typeOf(decl.Type)
+	}
+
+	return e.types[decl]
+}
+
+// unionOf returns a type that allows the values of both a and b.
+func unionOf(a, b Type) Type {
+	union := Type{Nullable: a.Nullable || b.Nullable}
+
+	switch {
+	case a.Kind == value.KindNull:
+		union.Kind, union.Allowed = b.Kind, b.Allowed
+	case b.Kind == value.KindNull:
+		union.Kind, union.Allowed = a.Kind, a.Allowed
+	case a.Kind == b.Kind:
+		union.Kind = a.Kind
+
+		if a.Allowed != nil && b.Allowed != nil {
+			additional := slices.DeleteFunc(slices.Clone(b.Allowed), a.Allowed.Has)
+			union.Allowed = slices.Concat(a.Allowed, additional)
+		}
+	}
+
+	return union
+}

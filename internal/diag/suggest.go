@@ -1,0 +1,143 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package diag
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode/utf8"
+)
+
+// Closest returns the candidate that an invalid name was probably meant to be, or "" if none is
+// close. In order of preference, it picks a candidate that differs at most in case, one within one
+// edit per three characters, and one that name abbreviates.
+func Closest(name string, candidates []string) string {
+	for _, candidate := range candidates {
+		if strings.EqualFold(candidate, name) {
+			return candidate
+		}
+	}
+
+	// Resource types share their namespace, so it must not raise the tolerance.
+	base := name[strings.LastIndexByte(name, '/')+1:]
+	best, limit := "", utf8.RuneCountInString(base)/3+1
+
+	for _, candidate := range candidates {
+		if d := distance(name, candidate); d < limit {
+			best, limit = candidate, d
+		}
+	}
+
+	if best != "" {
+		return best
+	}
+
+	for _, candidate := range candidates {
+		if abbreviates(name, candidate) {
+			return candidate
+		}
+	}
+
+	return ""
+}
+
+// abbreviates reports whether short is the start or the last word of long.
+func abbreviates(short, long string) bool {
+	isPrefix := len(short) > 2 && strings.HasPrefix(long, strings.TrimSuffix(short, "s"))
+	isLastWord := strings.HasSuffix(long, "/"+short) || strings.HasSuffix(long, "-"+short)
+
+	return isPrefix || isLastWord
+}
+
+// Nearest returns up to n candidates in order of their edit distance from name.
+func Nearest(n int, name string, candidates []string) []string {
+	sorted := slices.SortedStableFunc(slices.Values(candidates), func(a, b string) int {
+		return cmp.Compare(distance(name, a), distance(name, b))
+	})
+
+	return sorted[:min(n, len(sorted))]
+}
+
+// Misspelled returns the candidate of which name is a typo, or "" if there is none. It is stricter
+// than [Closest], because it is for names that may well be valid: "sise" and "pasword" are typos,
+// but "tags" beside "tag", "httpsPort" beside "httpPort" and "cpu" beside "gpu" are distinct names.
+func Misspelled(name string, candidates []string) string {
+	for _, candidate := range candidates {
+		if candidate != name && isTypo(name, candidate) {
+			return candidate
+		}
+	}
+
+	return ""
+}
+
+var (
+	// word matches a word of a name, and captures its first and last letter.
+	word = regexp.MustCompile(`(\p{L})\p{Ll}+(\p{Ll})`)
+
+	// soundAlike maps letters that are easily confused to the same letter.
+	soundAlike = strings.NewReplacer("z", "s", "e", "a", "i", "a", "o", "a", "u", "a", "y", "a")
+)
+
+// isTypo reports whether a and b differ only in case, by two swapped characters, or by one letter
+// inside a word that is missing or sounds like the other.
+func isTypo(a, b string) bool {
+	if strings.EqualFold(a, b) {
+		return true
+	}
+
+	if distance(a, b) != 1 {
+		return false
+	}
+
+	lettersA, lettersB := []rune(a), []rune(b)
+	slices.Sort(lettersA)
+	slices.Sort(lettersB)
+
+	if slices.Equal(lettersA, lettersB) {
+		return true
+	}
+
+	insideWord := word.ReplaceAllString(a, "$1$2") == word.ReplaceAllString(b, "$1$2")
+	missingLetter := len(lettersA) != len(lettersB)
+
+	return insideWord && (missingLetter || soundAlike.Replace(a) == soundAlike.Replace(b))
+}
+
+// distance returns the optimal string alignment distance: the number of insertions, deletions,
+// substitutions and transpositions between two strings.
+func distance(from, to string) int {
+	a, b := []rune(from), []rune(to)
+
+	// Three rows of the matrix suffice, since a transposition looks back by two.
+	width := len(b) + 1
+	older, previous, row := make([]int, width), make([]int, width), make([]int, width)
+
+	for j := range previous {
+		previous[j] = j
+	}
+
+	for i := range a {
+		row[0] = i + 1
+
+		for j := range b {
+			substitution := previous[j]
+			if a[i] != b[j] {
+				substitution++
+			}
+
+			row[j+1] = min(row[j]+1, previous[j+1]+1, substitution)
+
+			if min(i, j) > 0 && a[i] == b[j-1] && a[i-1] == b[j] {
+				row[j+1] = min(row[j+1], older[j-1]+1)
+			}
+		}
+
+		older, previous, row = previous, row, older
+	}
+
+	return previous[len(b)]
+}

@@ -1,0 +1,38 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package diag_test
+
+import (
+	"testing"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+)
+
+func TestSuggestions(t *testing.T) {
+	candidates := []string{"size", "password", "tag", "gpu", "environment", "Acme.Data/caches"}
+
+	tests := []struct{ name, closest, misspelled string }{
+		{"SIZE", "size", "size"},
+		{"sise", "size", "size"},
+		{"szie", "size", "size"},
+		{"pasword", "password", "password"},
+		{"size", "size", ""},
+		{"tags", "tag", ""},
+		{"cpu", "gpu", ""},
+		{"env", "environment", ""},
+		{"caches", "Acme.Data/caches", ""},
+		{"Acme.Data/queues", "", ""},
+		{"", "", ""},
+	}
+
+	for _, test := range tests {
+		if got := diag.Closest(test.name, candidates); got != test.closest {
+			t.Errorf("Closest(%q) = %q, want %q", test.name, got, test.closest)
+		}
+
+		if got := diag.Misspelled(test.name, candidates); got != test.misspelled {
+			t.Errorf("Misspelled(%q) = %q, want %q", test.name, got, test.misspelled)
+		}
+	}
+}

@@ -1,0 +1,80 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package exprcheck
+
+import (
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+// ConstantConditions reports conditions that are always true or always false: a literal, as in size
+// == "S" || "M", or a compared negation, as in !size == "S".
+func ConstantConditions(t paramresolver.Template) diag.Diagnostics {
+	var diags diag.Diagnostics
+
+	for _, e := range quotable(t) {
+		check := func(condition, sibling paramresolver.Node) {
+			if paramresolver.LiteralValue(condition) != nil {
+				diags = append(diags, literalConditionWarning(e, condition, sibling))
+			}
+		}
+
+		for _, n := range paramresolver.All[paramresolver.Node](e.Root) {
+			switch n := n.(type) {
+			case *paramresolver.Not:
+				check(n.Operand, nil)
+
+			case *paramresolver.Ternary:
+				check(n.Condition, nil)
+
+			case *paramresolver.Logical:
+				check(n.Left, n.Right)
+				check(n.Right, n.Left)
+
+			case *paramresolver.Comparison:
+				if comparesNegation(n) {
+					diags = append(diags, e.Warnf(n.Span(),
+						`The "!" applies only to the first value here, so this is always %t. Write a != b.`,
+						n.Operator == paramresolver.NotEqual))
+				}
+			}
+		}
+	}
+
+	return diags
+}
+
+// literalConditionWarning infers what the author meant from sibling, which is the other operand of
+// && or ||, or nil.
+func literalConditionWarning(e paramresolver.Expression, literal, sibling paramresolver.Node) *diag.Diagnostic {
+	span := literal.Span()
+	truth := paramresolver.Truthy(paramresolver.LiteralValue(literal))
+
+	if path, ok := sibling.(*paramresolver.Path); ok && truth {
+		return e.Warnf(span, "%s alone is always true. For a default, write %s == null ? %[1]s : %[2]s.",
+			span.Of(e.Source), path.Text)
+	}
+
+	operand := "x"
+	if comparison, ok := sibling.(*paramresolver.Comparison); ok {
+		operand = comparison.Left.Span().Of(e.Source)
+	}
+
+	return e.Warnf(span, "%s alone is always %t. Compare something with it: %s == %[1]s.",
+		span.Of(e.Source), truth, operand)
+}
+
+// comparesNegation reports whether n compares a negation with a literal that equals neither true
+// nor false.
+func comparesNegation(n *paramresolver.Comparison) bool {
+	_, isNegation := n.Left.(*paramresolver.Not)
+
+	right := paramresolver.LiteralValue(n.Right)
+	if !isNegation || right == nil {
+		return false
+	}
+
+	return !paramresolver.Equals(right, value.Bool(true)) && !paramresolver.Equals(right, value.Bool(false))
+}

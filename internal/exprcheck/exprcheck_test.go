@@ -1,0 +1,86 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package exprcheck_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/exprcheck"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/fixture"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+// A warningTest is an input that only one check reports, with ⟦ and ⟧ around the offending part.
+type warningTest struct{ input, want string }
+
+func runWarningTests(t *testing.T, check exprcheck.Check, tests []warningTest) {
+	t.Helper()
+
+	for _, test := range tests {
+		t.Run(test.input, func(t *testing.T) {
+			input := strings.NewReplacer("⟦", "", "⟧", "").Replace(test.input)
+
+			diags := check(paramresolver.Scan(input))
+			if len(diags) != 1 || diags[0].Severity != diag.Warning {
+				t.Fatalf("got %v, want one warning", diags)
+			}
+
+			span := diags[0].Excerpt.Span.Shift(diags[0].Excerpt.Offset)
+			marked := input[:span.Start] + "⟦" + span.Of(input) + "⟧" + input[span.End:]
+
+			if diff := cmp.Diff([]string{test.input, test.want}, []string{marked, diags[0].Text()}); diff != "" {
+				t.Errorf("warning differs (-want +got):\n%s", diff)
+			}
+
+			if diff := cmp.Diff(fixture.Lines(diags...), allDiagnostics(input)); diff != "" {
+				t.Errorf("diagnostics differ (-this check +all):\n%s", diff)
+			}
+		})
+	}
+}
+
+// allDiagnostics returns what the resolver and all checks report about input.
+func allDiagnostics(input string) string {
+	_, diags := paramresolver.Resolver{Context: value.Map{}}.Resolve(value.String(input))
+	return fixture.Lines(append(diags, exprcheck.All(value.String(input))...)...)
+}
+
+func TestNewerPaths(t *testing.T) {
+	runWarningTests(t, exprcheck.NewerPaths, []warningTest{
+		{
+			"{{context.resource.properties.size == null ? 1 : ⟦context.aws.resourceNameHash⟧}}",
+			"context.aws.resourceNameHash requires Radius 0.63 or later. In 0.62 the deployment fails.",
+		},
+	})
+}
+
+func TestAllAcceptsOtherLanguages(t *testing.T) {
+	inputs := []string{
+		`{"context": {{context.resource.properties.size == null ? 1 : 2}}}`,
+		`{{ .Values.size }} {{ $x.context.resource }} {{"context.resource.name"}}`,
+		`${var.name} {"context": {"resource": {}}}`,
+	}
+
+	for _, input := range inputs {
+		if got := allDiagnostics(input); got != "" {
+			t.Errorf("%#q has unexpected diagnostics:\n%s", input, got)
+		}
+	}
+}
+
+func TestAllChecksNestedKeysAndStrings(t *testing.T) {
+	parameters := fixture.Value(t, `{"names": [1, "context.resource.name"], "tags": {"{{context.aws.region}}": 1}}`)
+	want := `warning: names[1]: This text is not evaluated. Write {{context.resource.name}}.
+warning: tags["{{context.aws.region}}"]: An expression in a key is not evaluated. Write out the key.
+`
+
+	if diff := cmp.Diff(want, fixture.Lines(exprcheck.All(parameters)...)); diff != "" {
+		t.Errorf("warnings differ (-want +got):\n%s", diff)
+	}
+}

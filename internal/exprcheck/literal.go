@@ -1,0 +1,100 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package exprcheck
+
+import (
+	"strings"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+// QuotedExpressions reports string literals that contain a path or an expression, neither of which
+// is evaluated there.
+func QuotedExpressions(t paramresolver.Template) diag.Diagnostics {
+	var diags diag.Diagnostics
+
+	for _, e := range t.Expressions {
+		for _, literal := range paramresolver.All[*paramresolver.Literal](e.Root) {
+			if d := checkQuoted(e, literal); d != nil {
+				diags = append(diags, d)
+			}
+		}
+	}
+
+	return diags
+}
+
+func checkQuoted(e paramresolver.Expression, literal *paramresolver.Literal) *diag.Diagnostic {
+	text, ok := literal.Value.(value.String)
+	if !ok {
+		return nil
+	}
+
+	if paramresolver.IsValidPath(string(text)) {
+		return e.Warnf(literal.Span(), "In quotes, this is a string and not a path. Remove the quotes.")
+	}
+
+	nested := paramresolver.Scan(string(text)).Expressions
+	if len(nested) == 0 {
+		return nil
+	}
+
+	span := nested[0].Span().Shift(literal.Span().Start + len(`"`))
+
+	// The literal runs from one expression into the next.
+	if strings.Contains(string(text[:nested[0].Offset]), "}}") {
+		return e.Warnf(span,
+			"A double quote is missing, or there is one too many. A string has one at each end, and none inside.")
+	}
+
+	return e.Warnf(span, "An expression inside a string literal is not evaluated. "+
+		"Write its path without quotes and braces, or write two expressions side by side.")
+}
+
+// SuspiciousLiterals reports comparisons with a string that has whitespace at either end, or with a
+// number whose string form differs from how it is written.
+func SuspiciousLiterals(t paramresolver.Template) diag.Diagnostics {
+	var diags diag.Diagnostics
+
+	for _, e := range quotable(t) {
+		for _, comparison := range paramresolver.All[*paramresolver.Comparison](e.Root) {
+			if comparesNegation(comparison) {
+				continue // reported by ConstantConditions
+			}
+
+			for _, operand := range []paramresolver.Node{comparison.Left, comparison.Right} {
+				if d := checkOperand(e, operand); d != nil {
+					diags = append(diags, d)
+				}
+			}
+		}
+	}
+
+	return diags
+}
+
+func checkOperand(e paramresolver.Expression, operand paramresolver.Node) *diag.Diagnostic {
+	span := operand.Span()
+
+	if isPaddedString(operand) {
+		return e.Warnf(span, "This string begins or ends with a space, "+
+			"and equals only a string that does so too. Remove the space.")
+	}
+
+	number, ok := paramresolver.LiteralValue(operand).(value.Number)
+	if ok && value.Format(number) != span.Of(e.Source) {
+		return e.Warnf(span, "The number %s equals the string %q, not %[1]q. To compare with that, write it in quotes.",
+			span.Of(e.Source), value.Format(number))
+	}
+
+	return nil
+}
+
+// isPaddedString reports whether n is a string literal with whitespace at either end.
+func isPaddedString(n paramresolver.Node) bool {
+	text, ok := paramresolver.LiteralValue(n).(value.String)
+	return ok && strings.TrimSpace(string(text)) != string(text)
+}

@@ -1,0 +1,41 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package exprcheck_test
+
+import (
+	"testing"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/exprcheck"
+)
+
+func TestQuotedExpressions(t *testing.T) {
+	runWarningTests(t, exprcheck.QuotedExpressions, []warningTest{
+		{
+			`⟦{{context.resource.properties.size == "S ? 1 : 2}}⟧ p {{context.resource.properties.size == M" ? 1 : 2}}`,
+			"A double quote is missing, or there is one too many. A string has one at each end, and none inside.",
+		},
+		{
+			`{{context.resource.properties.size == null ? "⟦{{context.resource.name}}⟧" : 1}}`,
+			"An expression inside a string literal is not evaluated. " +
+				"Write its path without quotes and braces, or write two expressions side by side.",
+		},
+		{
+			`{{context.resource.properties.size == null ? "S" : ⟦"context.resource.properties.size"⟧}}`,
+			"In quotes, this is a string and not a path. Remove the quotes.",
+		},
+	})
+}
+
+func TestSuspiciousLiterals(t *testing.T) {
+	runWarningTests(t, exprcheck.SuspiciousLiterals, []warningTest{
+		{
+			`{{context.resource.properties.size == ⟦"S "⟧ ? 1 : 2}}`,
+			"This string begins or ends with a space, and equals only a string that does so too. Remove the space.",
+		},
+		{
+			"{{context.resource.properties.version == ⟦8.0⟧ ? 1 : 2}}",
+			`The number 8.0 equals the string "8", not "8.0". To compare with that, write it in quotes.`,
+		},
+	})
+}

@@ -1,0 +1,110 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package exprcheck
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+// bracedName matches opening braces and a dotted name, and captures both.
+var bracedName = regexp.MustCompile(`(\{+)[\s!(]*([\pL\pN_.-]*)(?:\s*\}+)?`)
+
+// Lookalikes reports text that Radius passes through although it looks as if it was meant to be an
+// expression, or a part of one.
+func Lookalikes(t paramresolver.Template) diag.Diagnostics {
+	if paramresolver.IsValidPath(t.Text) {
+		all := value.SpanOf(t.Text)
+		return diag.Diagnostics{warnf(t, all, all, "This text is not evaluated. Write {{%s}}.", t.Text)}
+	}
+
+	var diags diag.Diagnostics
+
+	end := 0
+	for _, e := range t.Expressions {
+		diags = append(diags, checkPlainText(t, value.Span{Start: end, End: e.Offset})...)
+		end = e.Span().End
+	}
+
+	diags = append(diags, checkPlainText(t, value.Span{Start: end, End: len(t.Text)})...)
+
+	for _, e := range quotable(t) {
+		diags = append(diags, checkDelimiters(t, e.Span())...)
+	}
+
+	return diags
+}
+
+// checkPlainText checks a span that contains no expression.
+func checkPlainText(t paramresolver.Template, span value.Span) diag.Diagnostics {
+	var diags diag.Diagnostics
+
+	text := span.Of(t.Text)
+	for _, match := range bracedName.FindAllStringSubmatchIndex(text, -1) {
+		braces, name := text[match[2]:match[3]], text[match[4]:match[5]]
+
+		if advice := adviceFor(braces, name); advice != "" {
+			lookalike := value.Span{Start: match[0], End: match[1]}.Shift(span.Start)
+			diags = append(diags, warnf(t, lookalike, lookalike, "This text is not evaluated. %s", advice))
+		}
+	}
+
+	return diags
+}
+
+// adviceFor says how to turn a name in braces into an expression. It returns "" if the name does
+// not resemble a context path.
+func adviceFor(braces, name string) string {
+	switch {
+	case strings.HasPrefix(name, ".context."):
+		return fmt.Sprintf("Remove the dot before %s.", name[1:])
+	case braces == "{" && paramresolver.IsValidPath(name):
+		return "An expression has two braces on each side."
+	case braces == "{":
+		return ""
+	case name == "context":
+		return "Select a field of the context, such as {{context.resource.name}}."
+	}
+
+	if path := paramresolver.SuggestPath(name); path != "" {
+		return fmt.Sprintf("For an expression, write {{%s}}.", path)
+	}
+
+	return ""
+}
+
+// checkDelimiters checks the characters next to an expression.
+func checkDelimiters(t paramresolver.Template, expression value.Span) diag.Diagnostics {
+	var diags diag.Diagnostics
+
+	before, after := t.Text[:expression.Start], t.Text[expression.End:]
+
+	if strings.HasPrefix(after, "}") && !strings.Contains(before, "{") {
+		brace := value.SpanOf("}").Shift(expression.End)
+		diags = append(diags, warnf(t, value.Span{Start: expression.Start, End: brace.End}, brace,
+			"The third brace stays in the result. Remove it."))
+	}
+
+	if strings.HasSuffix(before, "$") {
+		dollar := value.SpanOf("$").Shift(expression.Start - 1)
+		diags = append(diags, warnf(t, value.Span{Start: dollar.Start, End: expression.End}, dollar,
+			"The dollar sign before this expression stays in the result. Remove it."))
+	}
+
+	return diags
+}
+
+// warnf returns a warning that shows one span of the string and marks another.
+func warnf(t paramresolver.Template, shown, marked value.Span, format string, args ...any) *diag.Diagnostic {
+	return &diag.Diagnostic{
+		Severity: diag.Warning,
+		Excerpt:  diag.Excerpt{Text: shown.Of(t.Text), Offset: shown.Start, Span: marked.Shift(-shown.Start)},
+		Message:  fmt.Sprintf(format, args...),
+	}
+}

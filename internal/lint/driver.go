@@ -1,0 +1,193 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package lint
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/workspace"
+)
+
+// Run applies all rules to a workspace, and returns the findings sorted by position.
+//
+// environment is the name, symbol or ID of the environment whose recipes to check. If it is "",
+// each pack is checked on its own and with each environment that uses it. Run returns an error if
+// the environment does not exist, or if there is nothing to check.
+func Run(ws *workspace.Workspace, environment string) (diag.Diagnostics, *diag.Diagnostic) {
+	m, err := newModel(ws, environment)
+	if err != nil {
+		return nil, err
+	}
+
+	findings, err := runRules(m)
+	if err != nil {
+		return nil, err
+	}
+
+	checksOnlyTypes := environment == "" && !ws.DeclaresPacks() && len(ws.Types.Names()) > 0
+	if len(m.recipes) == 0 && len(findings) == 0 && !checksOnlyTypes {
+		return nil, ws.NoRecipesError(environment)
+	}
+
+	findings = dropSymptoms(findings)
+	findings = dropSuperseded(findings)
+	findings = dropForOtherTypes(findings, m)
+	findings = dropRepeated(findings)
+
+	var diags diag.Diagnostics
+	for _, f := range findings {
+		if !f.isSuppressed(ws) {
+			diags = append(diags, f.Diagnostic)
+		}
+	}
+
+	return diags.Sorted(), nil
+}
+
+// A finding is a diagnostic with what the driver needs to know about it.
+type finding struct {
+	*diag.Diagnostic
+	site
+
+	rule *Rule
+}
+
+// runRules runs every rule, and hands each problem to the rule that has its cause. A problem that
+// no rule claims is returned as the error, so that it cannot pass unnoticed.
+func runRules(m *model) ([]finding, *diag.Diagnostic) {
+	var findings []finding
+
+	passByCause := map[error]*Pass{}
+
+	var passes []*Pass
+	for _, rule := range Rules() {
+		pass := &Pass{model: m, rule: rule}
+		passes = append(passes, pass)
+
+		for _, cause := range rule.Causes {
+			passByCause[cause] = pass
+		}
+	}
+
+	for _, p := range m.problems {
+		pass := passByCause[p.Cause]
+		if pass == nil {
+			return nil, p.Diagnostic
+		}
+
+		pass.report(p.site, p.Diagnostic)
+	}
+
+	for _, pass := range passes {
+		if pass.rule.Run != nil {
+			pass.rule.Run(pass)
+		}
+
+		findings = append(findings, pass.findings...)
+	}
+
+	return findings, nil
+}
+
+// dropSymptoms implements [Rule.Symptom].
+func dropSymptoms(findings []finding) []finding {
+	type parameter struct{ resourceType, path string }
+
+	parameterOf := func(f finding) parameter { return parameter{strings.ToLower(f.ResourceType), f.Path.String()} }
+
+	hasError := map[parameter]bool{}
+	for _, f := range findings {
+		if f.template != nil && f.Severity == diag.Error && !f.rule.Symptom {
+			hasError[parameterOf(f)] = true
+		}
+	}
+
+	return slices.DeleteFunc(findings, func(f finding) bool { return f.rule.Symptom && hasError[parameterOf(f)] })
+}
+
+// dropSuperseded implements [Rule.Supersedes].
+func dropSuperseded(findings []finding) []finding {
+	rulesByExpression := map[*expression][]*Rule{}
+	for _, f := range findings {
+		if f.expression != nil {
+			rulesByExpression[f.expression] = append(rulesByExpression[f.expression], f.rule)
+		}
+	}
+
+	return slices.DeleteFunc(findings, func(f finding) bool {
+		return slices.ContainsFunc(rulesByExpression[f.expression], func(other *Rule) bool {
+			outranks := other.Severity == diag.Error && f.Severity == diag.Warning
+			return outranks || slices.Contains(other.Supersedes, f.Rule)
+		})
+	})
+}
+
+// dropForOtherTypes implements [Rule.PerType]. A shared expression may well test a property that
+// only some of the types have. A copy of an expression is not shared.
+func dropForOtherTypes(findings []finding, m *model) []finding {
+	type origin struct {
+		source string
+		rng    diag.Range
+	}
+
+	type occurrence struct {
+		rule, resourceType string
+		rng                diag.Range
+	}
+
+	originOf := func(e *expression) origin { return origin{e.Source, e.at(value.SpanOf(e.Source)).rng} }
+
+	uses := map[origin][]*expression{}
+	for _, e := range m.expressions {
+		if e.recipe.schema != nil && e.isConditional() {
+			uses[originOf(e)] = append(uses[originOf(e)], e)
+		}
+	}
+
+	reported := map[occurrence]bool{}
+	for _, f := range findings {
+		reported[occurrence{f.Rule, f.ResourceType, f.Range}] = true
+	}
+
+	return slices.DeleteFunc(findings, func(f finding) bool {
+		if !f.rule.PerType || f.expression == nil {
+			return false
+		}
+
+		return slices.ContainsFunc(uses[originOf(f.expression)], func(use *expression) bool {
+			return !reported[occurrence{f.Rule, use.recipe.Type, f.Range}] && use.at(f.span).rng == f.Range
+		})
+	})
+}
+
+// dropRepeated keeps only the first of the findings that say the same about one line of a string,
+// such as those for a misspelled name that is both tested and used.
+func dropRepeated(findings []finding) []finding {
+	type repetition struct {
+		template   *template
+		line       int
+		rule, text string
+	}
+
+	var kept []finding
+
+	seen := map[repetition]bool{}
+	for _, f := range findings {
+		key := repetition{f.template, f.Range.Start.Line, f.Rule, f.Text()}
+		if f.template == nil || !seen[key] {
+			kept = append(kept, f)
+		}
+
+		seen[key] = true
+	}
+
+	return kept
+}
+
+func (f finding) isSuppressed(ws *workspace.Workspace) bool {
+	return slices.ContainsFunc(f.suppressionPoints(), func(rng diag.Range) bool { return ws.Disables(f.Rule, rng) })
+}

@@ -1,0 +1,126 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package lint
+
+import (
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/exprcheck"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+// Rules about expressions that need no schema. The data source shows the same warnings.
+
+func init() {
+	register(
+		&Rule{
+			ID:       "malformed",
+			Severity: diag.Error,
+			Doc:      "An expression has a syntax error, or exceeds 4,096 bytes or 64 levels of nesting.",
+			Run:      checkMalformed,
+		},
+		&Rule{
+			ID:         "constant-condition",
+			Severity:   diag.Warning,
+			Doc:        "A condition is always true or always false, as in `size == \"S\" || \"M\"`.",
+			Run:        fromCheck(exprcheck.ConstantConditions, nil),
+			Supersedes: branchRules,
+		},
+		&Rule{
+			ID:       "suspicious-literal",
+			Severity: diag.Warning,
+			Doc: "A value is compared with a string that begins or ends with a space, " +
+				"or with a number such as `8.0`, whose string form is `\"8\"`.",
+			Run: fromCheck(exprcheck.SuspiciousLiterals, isComparedWithNumber),
+		},
+		&Rule{
+			ID:       "expression-in-literal",
+			Severity: diag.Warning,
+			Doc: "A string literal in an expression contains a path or an expression, " +
+				"which is not evaluated there.",
+			Run: fromCheck(exprcheck.QuotedExpressions, nil),
+		},
+		&Rule{
+			ID:       "expression-in-key",
+			Severity: diag.Warning,
+			Doc:      "An object key contains an expression. Radius resolves only values.",
+			Run:      eachRecipe(checkKeys),
+		},
+		&Rule{
+			ID:       "expression-lookalike",
+			Severity: diag.Warning,
+			Doc: "Text such as `{context.resource.name}` is almost an expression, " +
+				"so the module receives it as is.",
+			Run: fromCheck(exprcheck.Lookalikes, isInFragment),
+		},
+		&Rule{
+			ID:       "surrounding-whitespace",
+			Severity: diag.Warning,
+			Doc:      "A space or a line break stays at the start or end of a single-line result.",
+			Run:      fromCheck(exprcheck.SurroundingWhitespace, isInFragment),
+		},
+		&Rule{
+			ID:       "needs-radius-0.63",
+			Severity: diag.Warning,
+			Doc:      "An expression reads `context.aws.resourceNameHash`, which Radius 0.62 does not have.",
+			Run:      fromCheck(exprcheck.NewerPaths, nil),
+		},
+	)
+}
+
+func checkMalformed(pass *Pass) {
+	for _, t := range pass.templates {
+		if e := t.malformed; e != nil {
+			pass.report(t.atWithin(*e, e.Err.Excerpt.Span), e.Err)
+		}
+	}
+}
+
+// fromCheck returns a [Rule.Run] that applies a check to every string. It omits the sites for which
+// exempt, if it is not nil, reports true.
+func fromCheck(check exprcheck.Check, exempt func(site) bool) func(*Pass) {
+	return func(pass *Pass) {
+		for _, t := range pass.templates {
+			if t.isBroken() {
+				continue
+			}
+
+			for _, d := range check(t.Template.Template) {
+				if at := t.atExcerpt(d); exempt == nil || !exempt(at) {
+					pass.report(at, d)
+				}
+			}
+		}
+	}
+}
+
+func isInFragment(at site) bool { return at.template.fragment }
+
+// isComparedWithNumber reports whether the operand at a site is compared with a numeric property,
+// so that its string form is irrelevant.
+func isComparedWithNumber(at site) bool {
+	for _, side := range at.expression.comparisonSides() {
+		if side.operand.Span() == at.span && at.expression.schemaOf(side.other).Kind == value.KindNumber {
+			return true
+		}
+	}
+
+	return false
+}
+
+func checkKeys(pass *Pass, r *recipe) {
+	if r.TakesContext() {
+		return
+	}
+
+	for path, n := range r.Parameters.Walk() {
+		if path == nil || n.Spread {
+			continue
+		}
+
+		for _, d := range exprcheck.ExpressionsInKey(paramresolver.Scan(path.Key)) {
+			pass.report(r.atKey(n, path), d)
+		}
+	}
+}

@@ -1,0 +1,61 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package paramresolver_test
+
+import (
+	"testing"
+)
+
+func TestInvalidPaths(t *testing.T) {
+	runErrorTests(t, []errorTest{
+		{
+			"{{context.⟦properties⟧.size}}",
+			`The context has no "properties". Did you mean "context.resource.properties"?`,
+		},
+		{
+			"{{context.resource.⟦size⟧}}",
+			`context.resource has no "size". It has name, id, type, properties and connections.`,
+		},
+		{"{{context.resource.⟦propertis⟧.size}}", `context.resource has no "propertis". Did you mean "properties"?`},
+		{"{{context.⟦env⟧.name}}", `The context has no "env". Did you mean "environment"?`},
+		{
+			"{{context.azure.⟦subscriptionId⟧}}",
+			`context.azure has no "subscriptionId". Did you mean "context.azure.subscription.subscriptionId"?`,
+		},
+		{
+			"{{context.resource.name.⟦first⟧}}",
+			`context.resource.name is a string, so it has no "first". End the path before it.`,
+		},
+		{
+			"{{context.resource.connections.db.⟦host⟧}}",
+			`context.resource.connections.db has no "host". ` +
+				"For a property, write context.resource.connections.db.properties.host.",
+		},
+		{
+			"{{context.resource.connections.db.⟦secrets⟧.url}}",
+			`context.resource.connections.db has no "secrets". Expressions cannot read secrets.`,
+		},
+		{
+			"{{⟦context.resource⟧}}",
+			"context.resource is not a value. Select one of its fields: name, id, type, properties or connections.",
+		},
+		{
+			"{{⟦context.resource.connections⟧}}",
+			"Select a connection and one of its fields, as in context.resource.connections.db.id.",
+		},
+		{
+			"{{⟦context.resource.connections.db⟧ == null ? 1 : 2}}",
+			"context.resource.connections.db is not a value. " +
+				"Select one of its fields: id, name, type or properties. " +
+				"To test for the connection, write context.resource.connections.db.name == null.",
+		},
+		{
+			"{{⟦context.resource.connections.db.properties⟧ == null ? 1 : 2}}",
+			"Select one of the properties, as in context.resource.connections.db.properties.size. " +
+				"To test for the connection, write context.resource.connections.db.name == null.",
+		},
+		{"{{⟦context.resource.properties⟧}}", "Select one of the properties, as in context.resource.properties.size."},
+		{"{{context.resource⟦.⟧ name}}", "A name is missing after this dot."},
+	})
+}

@@ -1,0 +1,58 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package paramresolver_test
+
+import (
+	"errors"
+	"testing"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/recipecontext"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+func TestMissingValues(t *testing.T) {
+	runErrorTests(t, []errorTest{
+		{
+			"{{⟦context.resource.properties.size⟧}}",
+			"context.resource.properties.size is not set, and a parameter cannot be null. " +
+				`Set it, or write a default: context.resource.properties.size == null ? "default" : ` +
+				"context.resource.properties.size.",
+		},
+		{
+			"{{context.resource.properties.config.tier == null ? ⟦null⟧ : 1}}",
+			`A parameter cannot be null. Use another value here, such as "".`,
+		},
+		{
+			"{{⟦context.azure.resourceGroup.name⟧}}",
+			"The context has no azure.resourceGroup.name. Radius sets it if the environment has a provider for Azure.",
+		},
+		{"{{⟦context.environment.name⟧ == null}}", "The context has no environment.name."},
+		{
+			"{{⟦context.resource.connections.db.id⟧}}",
+			"context.resource.connections.db.id is not set, and a parameter cannot be null. " +
+				`Set it, or write a default: context.resource.connections.db.id == null ? "default" : ` +
+				"context.resource.connections.db.id.",
+		},
+	})
+}
+
+func TestMissingFieldError(t *testing.T) {
+	tests := map[string]*recipecontext.Section{
+		"context.azure.resourceGroup.name": recipecontext.Azure,
+		"context.environment.name":         recipecontext.Environment,
+	}
+
+	for path, want := range tests {
+		_, err := paramresolver.Read(value.Map{}, paramresolver.ParsePath(path))
+		if err == nil {
+			t.Fatalf("Read(%s) succeeded in an empty context", path)
+		}
+
+		missing, ok := errors.AsType[*paramresolver.MissingFieldError](err)
+		if !ok || missing.Section != want {
+			t.Errorf("Read(%s) has the cause %v, want a missing field of %s", path, err.Cause, want.Name)
+		}
+	}
+}

@@ -1,0 +1,202 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package paramresolver
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/recipecontext"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+// This file words syntax errors. Most of them are habits from other languages, so tables of
+// patterns select a message that says what to write instead.
+
+const (
+	msgFunction   = "Expressions cannot call functions. Do this in the module, which receives the result."
+	msgArithmetic = `Expressions cannot calculate. Write out the result for each case, ` +
+		`as in size == "S" ? "small" : "large".`
+	msgDashes         = "An expression has no dashes at its braces, unlike a Helm or Go template. Remove them."
+	msgConditional    = "To choose a value, write condition ? value : other value."
+	msgSafeNavigation = "Write just the dot: a property below an unset one is null."
+	msgHelm           = "A Helm or Go template cannot contain a context path. Put the path in braces of its own."
+	msgWrongQuotes    = `Strings must use double quotes: "$1".`
+	msgOddQuotes      = "A double quote is missing, or there is one too many. " +
+		"A string has one at each end, and none inside."
+	msgRunsOn = `A double quote or "}}" is missing after this, or what follows cannot be in an expression.`
+)
+
+// A hint is the message for invalid input that starts with a pattern.
+type hint struct {
+	pattern *regexp.Regexp
+	message string // may refer to submatches, as in [regexp.Regexp.Expand]
+}
+
+func newHint(pattern, message string) hint {
+	return hint{pattern: regexp.MustCompile(`^(?:` + pattern + `)`), message: message}
+}
+
+// commonHints apply anywhere in an expression.
+var commonHints = []hint{
+	newHint(`//|/\*`, "Expressions cannot contain comments. Remove this one."),
+	newHint(`[\p{Cf}\p{Cc}\x{A0}]`, "There is an invisible character here, often from a web page. Delete it."),
+	newHint("`([^`]*)`?", msgWrongQuotes),
+	newHint(`\{\{`, `An expression cannot contain another one, not even from a variable. `+
+		`Remove its braces, or close the first one before it with "}}".`),
+	newHint(`;`, "Remove this semicolon."),
+	newHint(`\\"`, "Remove this backslash: double quotes need no escaping, and a string cannot contain one."),
+}
+
+// operatorHints apply where an operator is expected.
+var operatorHints = slices.Concat(commonHints, []hint{
+	newHint(`===`, `There is no "===" operator. Write ==.`),
+	newHint(`!==`, `There is no "!==" operator. Write !=.`),
+	newHint(`=~`, `There is no "=~" operator. Write ==, which is case-sensitive.`),
+	newHint(`=>?`, `To compare, write ==.`),
+	newHint(`\?\?|\?:`, `There is no "$0" operator. For a default, write x == null ? "default" : x.`),
+	newHint(`\?\.`, msgSafeNavigation),
+	newHint(`<>`, `There is no "<>" operator. Write !=.`),
+	newHint(`[<>]=?`, `There is no "$0" operator. Values can only be compared with == and !=.`),
+	newHint(`&`, `For "and", write &&.`),
+	newHint(`\|`, `For "or", write ||. There are no pipes or filters.`),
+	newHint(`\+\s*[\d(]`, msgArithmetic),
+	newHint(`\+`, "Expressions cannot join strings. Write the text around them: a-{{...}}-{{...}}."),
+	newHint(`-$`, msgDashes),
+	newHint(`[-*/%^]`, msgArithmetic),
+	newHint(`\[`, "There is no indexing. Write the key of an object after a dot, as in config.tier; "+
+		"the items of a list cannot be read."),
+	newHint(`in\b`, `To compare with several values, write x == "a" || x == "b".`),
+	newHint(`(?i:and)\b`, `For "and", write &&.`),
+	newHint(`(?i:or)\b`, `For "or", write ||.`),
+	newHint(`(?i:eq|is)\b`, `To compare, write ==.`),
+	newHint(`(?i:ne|not)\b`, `To compare, write !=.`),
+	newHint(`(?i:if|then|else|elseif|elsif|elif|unless|end)\b`, msgConditional),
+	newHint(`,|\w+\(`, msgFunction),
+	newHint(`[\[\]{]`, "Remove this bracket."),
+	newHint(`\.`, "A path cannot contain a space."),
+})
+
+// operandHints apply where an operand is expected.
+var operandHints = slices.Concat(commonHints, []hint{
+	newHint(`'([^'"]*)'?`, msgWrongQuotes),
+	newHint(`[“”„‟‘’‚«»]`, `Strings must use straight double quotes: "text".`),
+	newHint(`[\pL\pN_-]+"`, "A double quote is missing before this string."),
+	newHint(`(?i:not)\s`, `For "not", write ! before the value.`),
+	newHint(`(?i:if|else|unless|switch|case)\s`, msgConditional),
+	newHint(`(?:range|with|define|template|include|block|end|tpl)\b`, msgHelm),
+	newHint(`\$?\.[A-Z]`, msgHelm),
+	newHint(`(?i:nil|none|undefined)\b`, "Write null."),
+	newHint(`(?i:true|false|null)\b`, "Write this word in lower case."),
+	newHint(`\$\{?`, `A path begins with "context.", without a dollar sign.`),
+	newHint(`\{`, "An expression has two braces on each side, and this is a third. "+
+		"For a literal brace, put a space between it and the other two."),
+	newHint(`[\pL_][\pL\pN_]*\s*\(`, msgFunction),
+	newHint(`=`, "There is a value missing before this operator."),
+	newHint(`\.`, `A path begins with "context.", and a number with a digit.`),
+	newHint(`-?[0-9][^\s?:()!=&|"]*`, `"$0" is not a number. Put a string in double quotes.`),
+	newHint(`-\s`, msgDashes),
+	newHint(`-`, msgArithmetic),
+	newHint(`\[\s*\]`, "Expressions have no lists. An empty one is false in a condition: write !x."),
+	newHint(`[\[\],]`, "Expressions have no lists."),
+})
+
+// matchHint returns the message of the first hint that matches at offset, and the
+// span of the match.
+func (p *parser) matchHint(hints []hint, offset int) (span value.Span, message string, ok bool) {
+	rest := p.source[offset:p.end]
+
+	for _, h := range hints {
+		if match := h.pattern.FindStringSubmatchIndex(rest); match != nil {
+			span = value.Span{Start: offset, End: offset + match[1]}
+			return span, string(h.pattern.ExpandString(nil, h.message, rest, match)), true
+		}
+	}
+
+	return value.Span{}, "", false
+}
+
+// fail aborts parsing with a syntax error.
+func (p *parser) fail(span value.Span, message string) {
+	p.failWith(span, &diag.Diagnostic{Message: message})
+}
+
+// failWith aborts parsing with err, and adds the excerpt.
+func (p *parser) failWith(span value.Span, err *diag.Diagnostic) {
+	length, closed := p.safeLength()
+	text := p.source[:length]
+
+	// An error in the hidden part must be replaced, since it may quote that part.
+	if span.End > length {
+		span = value.SpanOf(text)
+
+		err = &diag.Diagnostic{Message: msgRunsOn}
+		if closed {
+			err = &diag.Diagnostic{Message: msgOddQuotes}
+		}
+	}
+
+	err.Excerpt = diag.Excerpt{Text: text, Span: span}
+	panic(bailout{err})
+}
+
+// failExpectingOperator fails at a token that should be an operator or the end.
+func (p *parser) failExpectingOperator() {
+	if span, message, ok := p.matchHint(operatorHints, p.token.Start); ok {
+		p.fail(span, message)
+	}
+
+	switch {
+	case p.token.kind == tokenRightParen:
+		p.fail(p.token.Span, `This ")" closes nothing. Remove it.`)
+	case p.token.kind == tokenColon:
+		p.fail(p.token.Span, `This ":" needs a "?" before it. Write condition ? value : other value.`)
+	case p.token.kind == tokenLeftParen && p.previous.kind == tokenPath:
+		p.fail(p.previous.Span, msgFunction)
+	case p.previous.kind == tokenString && p.previous.End == p.token.Start:
+		p.fail(value.Span{Start: p.previous.Start, End: p.token.End}, msgOddQuotes)
+	default:
+		p.fail(p.token.Span, "An operator is missing before this value: ==, !=, &&, ||, or ? and :.")
+	}
+}
+
+// failExpectingOperand fails at a token that should start an operand.
+func (p *parser) failExpectingOperand() {
+	// The previous token may be the valid start of an invalid operator, as in "===".
+	if p.previous.End == p.token.Start {
+		if span, message, ok := p.matchHint(operatorHints, p.previous.Start); ok && span.End > p.previous.End {
+			p.fail(span, message)
+		}
+	}
+
+	if span, message, ok := p.matchHint(operandHints, p.token.Start); ok {
+		p.fail(span, message)
+	}
+
+	word, rest := p.token.Of(p.source), p.source[p.token.Start:p.end]
+
+	switch {
+	case p.token.kind == tokenEnd && p.previous.kind != tokenInvalid:
+		p.fail(p.previous.Span, fmt.Sprintf("A value is missing after %s.", diag.Quote(p.previous.Of(p.source))))
+
+	case p.token.kind != tokenInvalid:
+		p.fail(p.token.Span, fmt.Sprintf("A value is missing before %s.", diag.Quote(word)))
+
+	case word == "context":
+		p.fail(p.token.Span, "Select a field of the context, such as context.resource.name.")
+
+	case strings.HasPrefix(rest, word+"."):
+		name := rest[:dottedNameLength(rest)]
+		err := &diag.Diagnostic{Message: `A path begins with "context.".`, Suggestion: SuggestPath(name)}
+		p.failWith(value.SpanOf(name).Shift(p.token.Start), err)
+
+	default:
+		p.fail(p.token.Span, fmt.Sprintf(
+			"Unknown name %s. For a property, write %s.%s. For a string, add double quotes: %q.",
+			diag.Quote(word), recipecontext.PropertiesPath, word, word))
+	}
+}

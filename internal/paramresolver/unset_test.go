@@ -1,0 +1,158 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package paramresolver_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/fixture"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+func TestAdviceFromContext(t *testing.T) {
+	tests := []struct{ name, context, input, want string }{
+		{
+			"a similar property",
+			`{"resource": {"properties": {"size": "S"}}}`,
+			"{{context.resource.properties.sise}}",
+			`context.resource.properties.sise is not set, and a parameter cannot be null. Did you mean "size"?`,
+		},
+		{
+			"a property beside the others",
+			`{"resource": {"size": "S"}}`,
+			"{{context.resource.properties.size}}",
+			"context.resource.properties.size is not set, and a parameter cannot be null. " +
+				`context.resource has "size" itself: move it into "properties".`,
+		},
+		{
+			"properties beside the resource",
+			`{"properties": {"size": "S"}}`,
+			"{{context.resource.properties.size}}",
+			"context.resource.properties.size is not set, and a parameter cannot be null. " +
+				`The context has "properties" itself: move it into "resource".`,
+		},
+		{
+			"another connection",
+			`{"resource": {"connections": {"db": {}}}}`,
+			"{{context.resource.connections.database.id}}",
+			"context.resource.connections.database.id is not set, and a parameter cannot be null. " +
+				`The connections of the resource are "db".`,
+		},
+		{
+			"a section in upper case",
+			`{"Aws": {"region": "x"}}`,
+			"{{context.aws.region}}",
+			`The context has no aws.region. The context has "Aws": rename it to "aws".`,
+		},
+		{
+			"a whole data source",
+			`{"context": {"resource": {}}, "id": 1}`,
+			"{{context.resource.properties.size}}",
+			"context.resource.properties.size is not set, and a parameter cannot be null. " +
+				`You passed an object with the context in it: pass its attribute "context".`,
+		},
+		{
+			"a list for an object",
+			`{"resource": []}`,
+			"{{context.resource.properties.size}}",
+			"context.resource is a list, but must be an object.",
+		},
+		{
+			"properties with the name of a field",
+			`{"resource": {"name": "db"}}`,
+			"{{context.resource.properties.name}}",
+			"context.resource.properties.name is not set, and a parameter cannot be null. " +
+				`Set it, or write a default: context.resource.properties.name == null ? "default" : ` +
+				"context.resource.properties.name.",
+		},
+		{
+			"a list for a string",
+			`{"resource": {"name": []}}`,
+			"{{context.resource.name}}",
+			"context.resource.name is a list in this context, but must be a string.",
+		},
+		{
+			"a field of a connection",
+			`{"resource": {"connections": {"db": {"name": "db"}}}}`,
+			"{{context.resource.connections.db.id}}",
+			"The context has no resource.connections.db.id. Add it to the connection.",
+		},
+	}
+
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			checkDiagnostics(t, fixture.Value(t, test.context), test.input, "error: "+test.want+"\n")
+		})
+	}
+}
+
+// A misspelled path is null, which changes the result of a condition without an error.
+func TestMisspelledPaths(t *testing.T) {
+	context := fixture.Value(t, `{"resource": {
+		"properties": {
+			"size": "S", "minReplicas": 1, "subnetId1": "a", "tag": "t", "gpu": 1, "storageGB": 1, "note": null,
+			"nite": 1, "httpPort": 80, "sqlMode": "m", "apiKey": "k", "context": "c", "config": {"tier": "t"}
+		},
+		"connections": {"app": {"name": "app"}}
+	}}`)
+
+	suggestions := map[string]string{
+		"context.resource.properties.sise":        "size",
+		"context.resource.properties.szie":        "size",
+		"context.resource.properties.storageGb":   "storageGB",
+		"context.resource.properties.config.teir": "tier",
+		"context.resource.properties.confg.tier":  "config",
+		"context.resource.connections.ap.name":    "app",
+		"context.resource.properties.note":        "",
+		"context.resource.properties.other":       "",
+		"context.resource.properties.maxReplicas": "",
+		"context.resource.properties.subnetId2":   "",
+		"context.resource.properties.subnetId":    "",
+		"context.resource.properties.tags":        "",
+		"context.resource.properties.cpu":         "",
+		"context.resource.properties.config.note": "",
+		"context.resource.properties.httpsPort":   "",
+		"context.resource.properties.sslMode":     "",
+		"context.resource.properties.appKey":      "",
+		"context.resource.properties.content":     "",
+		"context.resource.connections.db.name":    "",
+	}
+
+	for path, suggestion := range suggestions {
+		t.Run(path, func(t *testing.T) {
+			var want string
+			if suggestion != "" {
+				want = fmt.Sprintf("warning: %s is not set. Did you mean %q?\n", path, suggestion)
+			}
+
+			input := fmt.Sprintf("{{%s == null ? 1 : %[1]s}} {{context.resource.properties.size}}", path)
+			checkDiagnostics(t, context, input, want)
+		})
+	}
+
+	t.Run("an error replaces the warning", func(t *testing.T) {
+		checkDiagnostics(t, context, "{{context.resource.properties.sise}}",
+			"error: context.resource.properties.sise is not set, and a parameter cannot be null. "+
+				"Did you mean \"size\"?\n")
+	})
+
+	t.Run("wrapped context", func(t *testing.T) {
+		checkDiagnostics(t, value.Map{"context": context}, "{{context.resource.properties.size == null ? 1 : 2}}",
+			"warning: context.resource.properties.size is not set. "+
+				"You passed an object with the context in it: pass its attribute \"context\".\n")
+	})
+}
+
+func checkDiagnostics(t *testing.T, context value.Value, input, want string) {
+	t.Helper()
+
+	_, diags := paramresolver.Resolver{Context: context}.Resolve(value.String(input))
+	if diff := cmp.Diff(want, fixture.Lines(diags...)); diff != "" {
+		t.Errorf("diagnostics differ (-want +got):\n%s", diff)
+	}
+}

@@ -1,0 +1,43 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package provider
+
+import (
+	"slices"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+// checkObject returns an error unless v is an object or a map, or may turn out to be one.
+func checkObject(at *value.Path, v value.Value, advice string) *diag.Diagnostic {
+	if kind := v.Kind(); kind == value.KindObject || kind == value.KindAny {
+		return nil
+	}
+
+	return pathErrorf(at, "%s is %s, but must be an object. %s", at, diag.KindName(v.Kind()), advice)
+}
+
+// checkOptionalObject is like [checkObject], but also accepts null and anything that may turn out
+// to be null.
+func checkOptionalObject(at *value.Path, v value.Value, advice string) *diag.Diagnostic {
+	if value.IsNull(v) || value.IsUnknown(v) {
+		return nil
+	}
+
+	return checkObject(at, v, advice)
+}
+
+// checkKeys returns an error unless v is an object that has only the given keys.
+func checkKeys(at *value.Path, v value.Value, keys []string) *diag.Diagnostic {
+	advice := "It can have " + diag.List(keys, "and") + "."
+
+	for _, key := range value.MapOf(v).Keys() {
+		if !slices.Contains(keys, key) {
+			return pathErrorf(at, "%s cannot have %s.", at, diag.Quote(key)).Suggest(key, keys).OrAdvise(advice)
+		}
+	}
+
+	return checkObject(at, v, advice)
+}

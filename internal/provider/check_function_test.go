@@ -1,0 +1,23 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package provider_test
+
+import (
+	"testing"
+
+	"github.com/hashicorp/terraform-plugin-testing/knownvalue"
+)
+
+func TestAccCheckFunction(t *testing.T) {
+	runSteps(t, outputStep(`
+locals {
+  findings = provider::paramresolver::check({ "pack.bicep" = local.pack, "types.yaml" = local.manifest })
+}
+
+output "result" {
+  value = one([for finding in local.findings : finding.rule if finding.severity == "error"])
+}`, knownvalue.StringExact("no-such-property")))
+}
+
+func TestCheckFunction(t *testing.T) { runFixtures(t, "check") }

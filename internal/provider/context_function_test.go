@@ -1,0 +1,135 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package provider_test
+
+import (
+	"maps"
+	"testing"
+
+	"github.com/hashicorp/terraform-plugin-testing/knownvalue"
+)
+
+func TestAccContextFunction(t *testing.T) {
+	runSteps(t, outputStep(`
+output "result" {
+  value = provider::paramresolver::context({
+    resource_id    = local.database_id
+    environment_id = local.environment_id
+  }).resource.name
+}`, knownvalue.StringExact("orders-db")))
+}
+
+// A value that is unknown in the plan may turn out to be null. The result must be consistent with
+// the plan.
+func TestAccContextFunctionWithUnknowns(t *testing.T) {
+	runSteps(t, outputStep(`
+resource "terraform_data" "size" {
+  input = "S"
+}
+
+locals {
+  unknown = terraform_data.size.output == "S" ? null : { db = { id = local.database_id } }
+}
+
+resource "terraform_data" "context" {
+  input = provider::paramresolver::context({
+    resource_id    = local.database_id
+    environment_id = local.environment_id
+    connections    = local.unknown
+    properties     = local.unknown
+  })
+}
+
+output "result" {
+  value = terraform_data.context.output.resource.name
+}`, knownvalue.StringExact("orders-db")))
+}
+
+// withIDs adds defaults for the required arguments of a context.
+func withIDs(arguments object) object {
+	all := object{"resource_id": databaseID, "environment_id": environmentID}
+	maps.Copy(all, arguments)
+
+	return all
+}
+
+func TestContextFunctionErrors(t *testing.T) {
+	const (
+		resourceExample    = `such as "` + cacheID + `"`
+		environmentExample = `such as "` + group + `Radius.Core/environments/dev"`
+		connectionsAdvice  = `Write { db = { id = "` + cacheID + `", properties = { host = "h" } } }`
+	)
+
+	connection := func(db any) object { return object{"connections": object{"db": db}} }
+
+	tests := map[string]struct {
+		arguments object
+		want      string
+	}{
+		"missing resource": {
+			object{"resource_id": nil},
+			"resource_id is missing. Pass one " + resourceExample,
+		},
+		"misspelled argument": {
+			object{"propertis": "x"},
+			`arguments cannot have "propertis". Perhaps you mean "properties"`,
+		},
+		"swapped IDs": {
+			object{"resource_id": environmentID, "environment_id": databaseID},
+			"resource_id must be the ID of a resource, " + resourceExample + ".\n\n" +
+				"environment_id must be the ID of an environment, " + environmentExample,
+		},
+		"malformed application": {
+			object{"application_id": "shop"},
+			`application_id must be the ID of an application, such as "` + applicationID + `"`,
+		},
+		"malformed Azure scope": {
+			object{"azure_scope": "shop"},
+			`azure_scope must be an Azure resource group, such as "` + azureScope + `"`,
+		},
+		"malformed AWS scope": {
+			object{"aws_scope": "123456789012"},
+			"aws_scope must be an AWS account and region, " +
+				`such as "/planes/aws/aws/accounts/123456789012/regions/us-west-2"`,
+		},
+		"list as scope": {
+			object{"azure_scope": tuple{}},
+			"azure_scope must be a string, not a list",
+		},
+		"string as properties": {
+			object{"properties": "S"},
+			`properties is a string, but must be an object. Write { size = "S" }`,
+		},
+		"string as connections": {
+			object{"connections": cacheID},
+			"connections is a string, but must be an object. " + connectionsAdvice,
+		},
+		"string as connection": {
+			connection(cacheID),
+			"connections.db is a string, but must be an object. " + connectionsAdvice,
+		},
+		"string as connected properties": {
+			connection(object{"id": cacheID, "properties": "h"}),
+			"connections.db.properties is a string, but must be an object. " + connectionsAdvice,
+		},
+		"connection without ID": {
+			connection(object{}),
+			"connections.db needs the id of the connected resource. " + connectionsAdvice,
+		},
+		"connection with misspelled key": {
+			connection(object{"id": cacheID, "ids": nil}),
+			`connections.db cannot have "ids". Perhaps you mean "id"`,
+		},
+		"connection with malformed ID": {
+			connection(object{"id": "cache"}),
+			"connections.db.id must be the ID of a resource, " + resourceExample,
+		},
+	}
+
+	for name, test := range tests {
+		t.Run(name, func(t *testing.T) {
+			checkEqual(t, callError(t, "context", withIDs(test.arguments)).Text, test.want)
+		})
+	}
+}

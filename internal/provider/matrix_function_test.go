@@ -1,0 +1,17 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package provider_test
+
+import (
+	"testing"
+
+	"github.com/hashicorp/terraform-plugin-testing/knownvalue"
+)
+
+func TestAccMatrixFunction(t *testing.T) {
+	runSteps(t, outputStep(`
+output "result" {
+  value = keys(provider::paramresolver::matrix([local.pack, local.manifest])["Radius.Data/postgreSqlDatabases"])
+}`, knownvalue.ListExact([]knownvalue.Check{knownvalue.StringExact("sise = null")})))
+}

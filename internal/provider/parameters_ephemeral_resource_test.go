@@ -1,0 +1,34 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package provider_test
+
+import (
+	"testing"
+
+	"github.com/hashicorp/terraform-plugin-testing/helper/resource"
+	"github.com/hashicorp/terraform-plugin-testing/knownvalue"
+	"github.com/hashicorp/terraform-plugin-testing/statecheck"
+	"github.com/hashicorp/terraform-plugin-testing/tfjsonpath"
+)
+
+func TestAccParametersEphemeralResource(t *testing.T) {
+	login := tfjsonpath.New("data").AtMapKey("login")
+
+	runSteps(t, resource.TestStep{
+		Config: `
+ephemeral "paramresolver_parameters" "db" {
+  context    = { resource = { properties = { password = "hunter2" } } }
+  parameters = { login = "{{context.resource.properties.password}}" }
+}
+
+provider "echo" {
+  data = ephemeral.paramresolver_parameters.db.resolved
+}
+
+resource "echo" "db" {}`,
+		ConfigStateChecks: []statecheck.StateCheck{
+			statecheck.ExpectKnownValue("echo.db", login, knownvalue.StringExact("hunter2")),
+		},
+	})
+}

@@ -1,0 +1,147 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package provider
+
+import (
+	"strings"
+	"sync"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/recipecontext"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/resourcetype"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+// This file implements the argument "resource_types" of the data source and the function that build
+// a context.
+
+// buildWithTypes builds a context with the defaults of the resource types in files, and validates
+// its properties.
+func buildWithTypes(inputs recipecontext.Inputs, files []*source.File) (builtContext, diag.Diagnostics) {
+	manifests := parseManifests(files)
+	if len(manifests) == 0 {
+		return builtContext{}, diag.Diagnostics{argumentErrorf("resource_types", "resource_types has no manifest "+
+			`of a resource type. Pass the contents of the files as they are: file("types.yaml").`)}
+	}
+
+	registry, manifestDiags := resourcetype.NewRegistry(manifests)
+	inputs.Types = hclTypes{registry}
+
+	built, diags := buildFromInputs(inputs)
+	if diags.HasErrors() {
+		return built, diags
+	}
+
+	resource := value.Lookup(built.value, "resource")
+
+	// An error in a type that the context does not use is irrelevant.
+	for _, d := range manifestDiags.Errors() {
+		if d.ResourceType == "" || usesType(resource, d.ResourceType) {
+			return built, diag.Diagnostics{fileError(value.PathOf("resource_types"), d)}
+		}
+	}
+
+	name, known := value.Lookup(resource, "type").(value.String)
+	if !known {
+		return built, nil
+	}
+
+	t := registry.Find(string(name))
+	if t == nil {
+		err := argumentErrorf("resource_types", "No manifest in resource_types describes the type %q.", name)
+		return built, diag.Diagnostics{err.Suggest(string(name), registry.Names())}
+	}
+
+	built.sensitivePaths = t.Schema.SensitivePaths(recipecontext.PropertiesPath)
+
+	return built, validateProperties(t.Schema, value.Lookup(resource, "properties"))
+}
+
+// manifestCache maps the name and contents of a file to its [*resourcetype.Manifest], because a
+// configuration passes the same manifests for each of its resources.
+var manifestCache sync.Map
+
+// parseManifests parses the files that are manifests, except for copies of an earlier one.
+func parseManifests(files []*source.File) []*resourcetype.Manifest {
+	var manifests []*resourcetype.Manifest
+
+	seen := map[string]bool{}
+
+	for _, file := range files {
+		if seen[file.Text] || !resourcetype.IsManifest(file) {
+			continue
+		}
+
+		seen[file.Text] = true
+		key := [2]string{file.Name, file.Text}
+		cached, _ := manifestCache.Load(key)
+
+		manifest, ok := cached.(*resourcetype.Manifest)
+		if !ok {
+			manifest = resourcetype.Parse(file)
+			manifestCache.Store(key, manifest)
+		}
+
+		manifests = append(manifests, manifest)
+	}
+
+	return manifests
+}
+
+// usesType reports whether a resource or one that it is connected to has the given type.
+func usesType(resource value.Value, name string) bool {
+	for _, connected := range value.MapOf(value.Lookup(resource, "connections")) {
+		if usesType(connected, name) {
+			return true
+		}
+	}
+
+	own, ok := value.Lookup(resource, "type").(value.String)
+
+	return ok && strings.EqualFold(string(own), name)
+}
+
+// validateProperties returns an error for what Radius rejects, and a warning for what it ignores.
+func validateProperties(s *resourcetype.Schema, properties value.Value) diag.Diagnostics {
+	var diags diag.Diagnostics
+
+	for _, violation := range s.Validate(properties, resourcetype.NullIsAbsent) {
+		at := value.PathOf("properties").Join(violation.Path)
+
+		d := pathErrorf(at, "%s", violation.Describe(at.String()))
+		d.Suggestion = violation.Suggestion
+
+		if !violation.IsRejected() {
+			d.Severity = diag.Warning
+		}
+
+		if violation.Problem == resourcetype.Missing && *violation.Path == *value.PathOf("application") {
+			d.Advice = "Pass application_id."
+		}
+
+		diags = append(diags, d)
+	}
+
+	return diags
+}
+
+// hclTypes implements [recipecontext.Types] for properties that are written in HCL.
+type hclTypes struct{ registry resourcetype.Registry }
+
+func (h hclTypes) OwnProperties(resourceType string, properties value.Value) value.Value {
+	if t := h.registry.Find(resourceType); t != nil {
+		return t.Schema.ApplyDefaults(properties, resourcetype.NullIsAbsent)
+	}
+
+	return properties
+}
+
+func (h hclTypes) ConnectedProperties(resourceType string, properties value.Value) value.Value {
+	if t := h.registry.Find(resourceType); t != nil {
+		return t.Schema.Redact(h.OwnProperties(resourceType, properties))
+	}
+
+	return properties
+}

@@ -1,0 +1,189 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package provider
+
+import (
+	"cmp"
+	"context"
+	"maps"
+
+	"github.com/hashicorp/terraform-plugin-framework/attr"
+	"github.com/hashicorp/terraform-plugin-framework/function"
+	"github.com/hashicorp/terraform-plugin-framework/types"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/module"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/workspace"
+)
+
+var _ function.Function = (*workspaceFunction)(nil)
+
+// A workspaceFunction is a function that loads files into a workspace: recipes, check, matrix or
+// render.
+type workspaceFunction struct {
+	name string
+
+	// definition lacks the parameters, which all of these functions share.
+	definition function.Definition
+
+	// partial reports whether compute can handle unknown Bicep parameters. Otherwise they make the
+	// whole result unknown.
+	partial bool
+
+	// compute returns the result, or the errors in the files that prevent one.
+	compute func(ws *workspace.Workspace, environment string) (attr.Value, diag.Diagnostics)
+}
+
+func (f *workspaceFunction) Metadata(_ context.Context, _ function.MetadataRequest, resp *function.MetadataResponse) {
+	resp.Name = f.name
+}
+
+func (f *workspaceFunction) Definition(
+	_ context.Context, _ function.DefinitionRequest, resp *function.DefinitionResponse,
+) {
+	resp.Definition = f.definition
+
+	resp.Definition.Parameters = []function.Parameter{
+		function.DynamicParameter{
+			Name:               "files",
+			AllowUnknownValues: true,
+			MarkdownDescription: "A map of file names to contents: recipe packs, environments, applications and " +
+				"resource types. A string or a list of strings works too. Other files are ignored.",
+		},
+	}
+
+	resp.Definition.VariadicParameter = function.DynamicParameter{
+		Name:               "options",
+		AllowUnknownValues: true,
+		MarkdownDescription: "An object with optional keys. " +
+			"`environment` names the environment whose packs and `recipeParameters` to use. " +
+			"`parameters` has values for the parameters of the Bicep files. " +
+			"`modules` maps the `source` of a recipe to the files of its module.",
+	}
+}
+
+// Run leaves the result unknown, as the framework initializes it, if it depends on an unknown
+// value.
+func (f *workspaceFunction) Run(ctx context.Context, req function.RunRequest, resp *function.RunResponse) {
+	var (
+		filesArgument   attr.Value
+		optionArguments types.Tuple
+	)
+
+	resp.Error = req.Arguments.Get(ctx, &filesArgument, &optionArguments)
+	if resp.Error != nil {
+		return
+	}
+
+	contents := fromTerraform(filesArgument)
+	options, optionsErr := parseWorkspaceOptions(optionArguments)
+	files, filesErr := filesIn(value.PathOf("files"), contents)
+
+	if err := cmp.Or(optionsErr, filesErr); err != nil {
+		resp.Error = functionError(diag.Diagnostics{err}, "files", "options")
+		return
+	}
+
+	needsParameters := !f.partial && value.HasUnknown(options.Parameters)
+	if value.HasUnknown(contents) || options.unknown || needsParameters {
+		return
+	}
+
+	ws, err := workspace.Load(files, options.Options)
+	if err != nil {
+		resp.Error = workspaceError(err)
+		return
+	}
+
+	if ws.Unknown {
+		return
+	}
+
+	result, errs := f.compute(ws, options.environment)
+	if len(errs) > 0 {
+		resp.Error = workspaceError(errs...)
+		return
+	}
+
+	resp.Error = resp.Result.Set(ctx, result)
+}
+
+// workspaceError returns errors in files as an error of the argument "files".
+func workspaceError(errs ...*diag.Diagnostic) *function.FuncError {
+	return joinErrors(0, errs, func(_ int, d *diag.Diagnostic) string { return d.Location() })
+}
+
+// workspaceOptions is the argument "options".
+type workspaceOptions struct {
+	workspace.Options
+
+	environment string
+
+	// unknown reports whether anything but the value of a parameter is unknown.
+	unknown bool
+}
+
+// parseWorkspaceOptions merges the variadic arguments. Terraform has no other form of optional
+// argument.
+func parseWorkspaceOptions(arguments types.Tuple) (*workspaceOptions, *diag.Diagnostic) {
+	options := &workspaceOptions{
+		Options: workspace.Options{Parameters: value.Map{}, Modules: map[string]*module.Module{}},
+	}
+
+	for _, argument := range arguments.Elements() {
+		if err := options.add(fromTerraform(argument)); err != nil {
+			return nil, err
+		}
+	}
+
+	return options, nil
+}
+
+func (o *workspaceOptions) add(argument value.Value) *diag.Diagnostic {
+	at := value.PathOf("options")
+	environment := value.Lookup(argument, "environment")
+	parameters := value.Lookup(argument, "parameters")
+	modules := value.Lookup(argument, "modules")
+
+	err := cmp.Or(
+		checkKeys(at, argument, []string{"environment", "parameters", "modules"}),
+		checkOptionalObject(at.Child("parameters"), parameters, `Write { location = "westeurope" }.`),
+		checkOptionalObject(at.Child("modules"), modules, `Write { "ghcr.io/acme/redis" = file("redis/main.bicep") }.`),
+	)
+	if err != nil {
+		return err
+	}
+
+	if value.IsUnknown(environment) || value.IsUnknown(parameters) || value.HasUnknown(modules) {
+		o.unknown = true
+		return nil
+	}
+
+	if !value.IsNull(environment) {
+		o.environment = value.Format(environment)
+	}
+
+	maps.Copy(o.Parameters, value.MapOf(parameters))
+
+	return o.addModules(at.Child("modules"), value.MapOf(modules))
+}
+
+func (o *workspaceOptions) addModules(at *value.Path, modules value.Map) *diag.Diagnostic {
+	for _, address := range modules.Keys() {
+		files, err := filesIn(at.Child(address), modules[address])
+		if err != nil {
+			return err
+		}
+
+		m, err := module.Parse(files)
+		if err != nil {
+			return pathErrorf(at, "%s: %s", address, err)
+		}
+
+		o.Modules[address] = m
+	}
+
+	return nil
+}

@@ -1,0 +1,158 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package render
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/workspace"
+)
+
+// moduleCall returns an element of [Result.Calls]. Like Radius in
+// pkg/recipes/driver/bicep/bicep.go, it merges the parameters first and then resolves them.
+func (d *deployment) moduleCall(r *resource, recipe *workspace.Recipe) value.Value {
+	if value.IsUnknown(recipe.Definition.Value) {
+		return value.UnknownOf(value.KindObject)
+	}
+
+	own := r.body.At(value.PathOf("properties", "recipe", "parameters"))
+	merged := workspace.MergeParameters(recipe.Parameters, own).Value
+
+	resolved := flatten(merged)
+	if !recipe.TakesContext() {
+		resolved = d.resolve(r, resolved)
+	}
+
+	return flatten(value.Map{
+		"name":       r.body.Get("name").Value,
+		"type":       value.String(r.decl.Type.Name),
+		"kind":       recipe.Definition.Get("kind").Value,
+		"source":     recipe.Definition.Get("source").Value,
+		"parameters": resolved,
+		"unresolved": unresolvedNames(merged, resolved),
+	})
+}
+
+// resolve is like [paramresolver.Resolver.Resolve], but also handles deferred values in the
+// parameters and in the context. It reports each error as a mistake of the resource.
+func (d *deployment) resolve(r *resource, parameters value.Value) value.Value {
+	resolver := paramresolver.Resolver{Context: d.context(r)}
+
+	return value.Transform(parameters, func(path *value.Path, leaf value.Value) value.Value {
+		if unknown, ok := leaf.(value.Unknown); ok && unknown.MayContainString() {
+			return value.UnknownOf(value.KindAny)
+		}
+
+		template := Scan(leaf)
+		if len(template.Expressions) == 0 {
+			return nil
+		}
+
+		results := make([]value.Value, len(template.Expressions))
+
+		for i, e := range template.Expressions {
+			if _, blocked := template.BlockingGap(e); blocked {
+				results[i] = unresolved(e.Source, leaf)
+				continue
+			}
+
+			result, diags := resolver.ResolveExpression(path, e)
+			for _, err := range diags.Errors() {
+				err.Cause, err.ResourceType, err.Range = ErrRecipeFails, r.decl.Type.Name, r.decl.Range()
+				d.mistake(err)
+			}
+
+			results[i] = showResult(e, result)
+		}
+
+		if slices.ContainsFunc(results, value.IsNull) {
+			return nil
+		}
+
+		return template.substitute(results)
+	})
+}
+
+// showResult decides how a result that is not wholly known appears. A property appears as the Bicep
+// code that sets it, such as ${db.properties.host}. Anything else stays an expression.
+func showResult(e paramresolver.Expression, result value.Value) value.Value {
+	if value.IsWhollyKnown(result) {
+		return result
+	}
+
+	lacksSource := value.Contains(result, func(v value.Value) bool {
+		deferred, ok := v.(*value.Deferred)
+		return ok && deferred.Source == ""
+	})
+
+	if paramresolver.IsProperty(e.Root) && !lacksSource && !hasIncompleteID(result) {
+		return result
+	}
+
+	return unresolved(e.Source, result)
+}
+
+// unresolvedNames returns the sorted names of the parameters that only a deployment completes,
+// given the parameters before and after they were flattened and resolved.
+func unresolvedNames(written, resolved value.Value) value.Value {
+	mayBecomeDeferred := func(v value.Value) bool {
+		unknown, ok := v.(value.Unknown)
+		return ok && unknown.Derived()
+	}
+
+	if value.Contains(resolved, mayBecomeDeferred) {
+		return value.UnknownOf(value.KindArray)
+	}
+
+	before, after := value.MapOf(written), value.MapOf(resolved)
+
+	names := value.List{}
+	for _, name := range after.Keys() {
+		hasDeferredKey := before[name] == nil || value.Contains(before[name], value.IsOpen)
+		if hasDeferredKey || value.HasDeferred(after[name]) {
+			names = append(names, value.String(name))
+		}
+	}
+
+	return names
+}
+
+// flatten prepares a value for output, which has no open objects: each entry with deferred keys
+// becomes an element under its label.
+func flatten(v value.Value) value.Value {
+	if !value.Contains(v, value.IsOpen) {
+		return v
+	}
+
+	n := source.Node{Value: v}
+
+	if n.IsArray() {
+		var items value.List
+		for _, item := range n.Items() {
+			items = append(items, flatten(item.Value))
+		}
+
+		return items
+	}
+
+	elements := value.Map{}
+	for key, element := range n.Fields() {
+		elements[key] = flatten(element.Value)
+	}
+
+	for _, entry := range n.Rest() {
+		key := entry.Label
+		for i := 2; elements[key] != nil; i++ {
+			key = fmt.Sprintf("%s (%d)", entry.Label, i)
+		}
+
+		elements[key] = flatten(entry.Node.Value)
+	}
+
+	return elements
+}

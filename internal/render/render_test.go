@@ -1,0 +1,63 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package render_test
+
+import (
+	"testing"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/fixture"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/render"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/workspace"
+)
+
+func TestApplication(t *testing.T) {
+	fixture.Run(t, "testdata/applications/*.txtar", func(t *testing.T, c *fixture.Case) {
+		result := render.Application(load(t, c), c.Option("environment"))
+
+		calls := ""
+		if len(result.Errors()) == 0 {
+			calls = fixture.JSON(t, result.Calls)
+		}
+
+		c.Check(t, "calls.json", calls)
+		c.Check(t, "mistakes", fixture.Lines(result.Mistakes.Sorted()...))
+		c.Check(t, "obstacles", fixture.Lines(result.Obstacles.Sorted()...))
+	})
+}
+
+func TestRecipes(t *testing.T) {
+	fixture.Run(t, "testdata/recipes/*.txtar", func(t *testing.T, c *fixture.Case) {
+		recipes, err := load(t, c).Recipes(c.Option("environment"))
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		c.Check(t, "recipes.json", fixture.JSON(t, render.Recipes(recipes)))
+	})
+}
+
+func TestMatrix(t *testing.T) {
+	fixture.Run(t, "testdata/matrix/*.txtar", func(t *testing.T, c *fixture.Case) {
+		ws := load(t, c)
+
+		recipes, err := ws.Recipes(c.Option("environment"))
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		c.Check(t, "matrix.json", fixture.JSON(t, render.Matrix(recipes, ws.Types)))
+	})
+}
+
+func load(t *testing.T, c *fixture.Case) *workspace.Workspace {
+	t.Helper()
+
+	ws, err := workspace.Load(c.Files(), workspace.Options{Parameters: value.MapOf(c.Options["parameters"])})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	return ws
+}

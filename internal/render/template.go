@@ -1,0 +1,111 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package render
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+// A Template is a known or partial string together with the expressions in it.
+//
+// The embedded Text is masked (see [value.Text.Masked]), but the source of each expression is not.
+// A string literal with a gap has a deferred value. An expression with a gap anywhere else cannot
+// be parsed, and has neither a Root nor an Err.
+type Template struct {
+	paramresolver.Template
+
+	text value.Text
+}
+
+// Scan finds the expressions in v. The template is empty unless v is a known or partial string.
+func Scan(v value.Value) Template {
+	text, _ := value.TextOf(v)
+
+	t := Template{Template: paramresolver.Scan(text.Masked()), text: text}
+	if len(text.Gaps) == 0 {
+		return t
+	}
+
+	for i := range t.Expressions {
+		e := &t.Expressions[i]
+		e.Source = e.Span().Of(text.Source)
+
+		if _, blocked := t.BlockingGap(*e); blocked {
+			e.Root, e.Err = nil, nil
+		}
+
+		for _, literal := range paramresolver.All[*paramresolver.Literal](e.Root) {
+			if literal.Value.Kind() == value.KindString {
+				quoted := literal.Span().Shift(e.Offset)
+				literal.Value = t.slice(quoted.Start+1, quoted.End-1)
+			}
+		}
+	}
+
+	return t
+}
+
+// BlockingGap returns the first gap in e that is not inside a string literal. The span is relative
+// to the source of e.
+func (t Template) BlockingGap(e paramresolver.Expression) (value.Span, bool) {
+	for _, gap := range t.text.Gaps {
+		if e.Span().Contains(gap.Span) && strings.Count(t.Text[e.Offset:gap.Start], `"`)%2 == 0 {
+			return gap.Shift(-e.Offset), true
+		}
+	}
+
+	return value.Span{}, false
+}
+
+// IsParsed reports whether every expression has a syntax tree.
+func (t Template) IsParsed() bool {
+	return !slices.ContainsFunc(t.Expressions, func(e paramresolver.Expression) bool { return e.Root == nil })
+}
+
+func (t Template) slice(start, end int) value.Value {
+	return t.text.Slice(value.Span{Start: start, End: end}).Value()
+}
+
+// substitute returns the string with each expression replaced by its result, under the rules of
+// [paramresolver.Resolver]. Results may be unknown or deferred, but not null.
+func (t Template) substitute(results []value.Value) value.Value {
+	if t.IsReplacedBy(results[0]) {
+		return results[0]
+	}
+
+	var parts []value.Value
+
+	end := 0
+	for i, e := range t.Expressions {
+		result := results[i]
+
+		switch {
+		case value.IsWhollyKnown(result):
+			result = value.String(value.Format(result))
+		case !value.IsDeferred(result):
+			result = unresolved(e.Source, result)
+		}
+
+		parts = append(parts, t.slice(end, e.Offset), result)
+		end = e.Span().End
+	}
+
+	return value.Concat(append(parts, t.slice(end, len(t.Text)))...)
+}
+
+// unresolved returns the value of an expression whose result is not wholly known. It is either
+// deferred and shown as the given source, or unknown. An unknown one has no kind, because it may
+// still turn out to be deferred.
+func unresolved(expression string, result value.Value) value.Value {
+	v := value.Derive(value.KindAny, result)
+	if deferred, ok := v.(*value.Deferred); ok {
+		deferred.Source = expression
+	}
+
+	return v
+}

@@ -1,0 +1,284 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package resourcetype
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+// This file parses the schemas in a manifest. The restrictions that it enforces are those of
+// pkg/schema/validator.go in Radius.
+
+var (
+	// keywords are the schema keywords that this package interprets.
+	keywords = []string{
+		"type", "properties", "required", "readOnly", "enum", "items", "default", "additionalProperties", "nullable",
+		"x-radius-sensitive",
+	}
+
+	// rejectedKeywords are the ones for which Radius rejects a type.
+	rejectedKeywords = []string{"$ref", "allOf", "anyOf", "oneOf", "not", "const"}
+
+	// typeNames are the values of the keyword "type".
+	typeNames = []string{"string", "integer", "number", "boolean", "object", "array"}
+
+	kindByTypeName = map[string]value.Kind{
+		"string":  value.KindString,
+		"integer": value.KindNumber,
+		"number":  value.KindNumber,
+		"boolean": value.KindBool,
+		"object":  value.KindObject,
+		"array":   value.KindArray,
+	}
+
+	// foreignTypeNames translates the names that types have in other languages.
+	foreignTypeNames = map[string]string{"map": "object", "list": "array", "enum": "string"}
+
+	// ignoredKeywords are valid, and must not be taken for misspellings of [keywords].
+	ignoredKeywords = []string{
+		"description", "title", "example", "format", "pattern", "minLength", "maxLength", "minimum", "maximum",
+		"minItems", "maxItems", "uniqueItems", "minProperties", "maxProperties", "writeOnly", "deprecated",
+	}
+)
+
+// parseSchema parses the schema with the given key. path leads from the properties of a resource to
+// the value that the schema describes.
+func (p *manifestParser) parseSchema(key string, definition source.Node, path *value.Path) *Schema {
+	s := &Schema{Range: definition.Key}
+
+	mapping := p.expect(key, definition, value.KindObject, "an object, such as { type: string }")
+	if object, ok := mapping.Value.(*source.Object); ok {
+		if aliased := p.schemas[object]; aliased != nil {
+			*s = *aliased
+			s.Range = definition.Key
+
+			return s
+		}
+
+		p.schemas[object] = s
+	}
+
+	for _, keyword := range rejectedKeywords {
+		if n := mapping.Get(keyword); !value.IsNull(n.Value) {
+			p.errorf(n.Key, "Radius rejects %s in the schema of a resource type.", diag.Quote(keyword))
+			return s
+		}
+	}
+
+	fields, _ := p.fields(mapping, keywords, ignoredKeywords)
+
+	s.ReadOnly = p.boolField(fields, "readOnly")
+	s.Nullable = p.boolField(fields, "nullable")
+
+	p.parseTypeKeyword(s, fields["type"], path)
+	p.parseSensitive(s, fields)
+	p.parseItems(s, fields["items"], path)
+	p.parseProperties(s, fields, path)
+	p.parseAdditional(s, fields["additionalProperties"], path)
+	p.parseRequired(s, fields["required"], path)
+	p.parseEnum(s, p.field(fields, "enum", value.KindArray))
+	p.parseDefault(s, fields["default"])
+
+	return s
+}
+
+func (p *manifestParser) parseTypeKeyword(s *Schema, n source.Node, path *value.Path) {
+	n = p.expect("type", n, value.KindString, `one name, such as string. For null, add "nullable: true"`)
+
+	name, ok := n.AsString()
+	if !ok {
+		return
+	}
+
+	// Radius allows the type "any" in this one place.
+	if name == "any" && slices.Contains(path.Steps(), value.Step{Key: "platformOptions"}) {
+		return
+	}
+
+	if !slices.Contains(typeNames, name) {
+		d := p.errorf(n.Range, "A type is %s, not %s.", diag.List(typeNames, "or"), diag.Quote(name))
+		d.Suggestion = cmp.Or(foreignTypeNames[name], diag.Closest(name, typeNames))
+		name = d.Suggestion
+	}
+
+	s.Kind, s.Integer = kindByTypeName[name], name == "integer"
+}
+
+func (p *manifestParser) parseSensitive(s *Schema, fields fieldSet) {
+	const keyword = "x-radius-sensitive"
+
+	s.Sensitive = p.boolField(fields, keyword)
+
+	canBeSensitive := s.Kind == value.KindAny || s.Kind == value.KindString || s.Kind == value.KindObject
+	if s.Sensitive && !canBeSensitive {
+		p.errorf(fields[keyword].Key, "Only a string or an object can be %q. Radius rejects the type.", keyword)
+	}
+}
+
+func (p *manifestParser) parseItems(s *Schema, items source.Node, path *value.Path) {
+	if items.Exists() {
+		s.Items = p.parseSchema("items", items, path.Item(0))
+	} else if s.Kind == value.KindArray {
+		p.errorf(s.Range, `An array needs "items", such as { type: string }. Radius rejects the type.`)
+	}
+}
+
+// parseProperties moves a "required" list that is indented too far into fields.
+func (p *manifestParser) parseProperties(s *Schema, fields fieldSet, path *value.Path) {
+	if !fields["properties"].Exists() {
+		return
+	}
+
+	s.Properties = map[string]*Schema{}
+
+	for name, property := range p.field(fields, "properties", value.KindObject).Fields() {
+		if name == "required" && property.IsArray() {
+			p.errorf(property.Key, `"required" is inside the properties. Indent it less, next to "properties".`)
+			fields[name] = property
+
+			continue
+		}
+
+		s.Properties[name] = p.parseSchema(name, property, path.Child(name))
+	}
+}
+
+func (p *manifestParser) parseAdditional(s *Schema, additional source.Node, path *value.Path) {
+	const keyword = "additionalProperties"
+
+	s.Closed = additional.Value == value.Bool(false)
+	if s.Closed || !additional.Exists() {
+		return
+	}
+
+	s.Additional = p.parseSchema(keyword, additional, path.Child(keyword))
+
+	if len(s.Properties) > 0 {
+		p.errorf(additional.Key, `An object has either "properties" or %q. Radius rejects a type with both.`, keyword)
+	}
+}
+
+func (p *manifestParser) parseRequired(s *Schema, required source.Node, path *value.Path) {
+	isRoot := path == nil
+
+	for _, item := range p.expect("required", required, value.KindArray, "a list of names").Items() {
+		name := value.Format(item.Value)
+		s.Required = append(s.Required, name)
+
+		if property := s.Properties[name]; property != nil {
+			// A nested object that only the recipe sets may well require its properties.
+			if property.ReadOnly && (isRoot || s.IsWritable()) {
+				p.errorf(item.Range, "%s is read-only, so no developer can set it: it must not be required.",
+					diag.Quote(name))
+			}
+
+			continue
+		}
+
+		isMap := len(s.Properties) == 0 || s.Additional != nil
+		if isImplicit := isRoot && IsCommon(name); !isMap && !isImplicit {
+			d := p.errorf(item.Range, "%s is required, but is not declared.", diag.Quote(name)).Suggest(name, s.Names())
+			d.Severity, d.Cause = diag.Warning, ErrUndeclaredRequired
+		}
+	}
+}
+
+func (p *manifestParser) parseEnum(s *Schema, enum source.Node) {
+	s.EnumRange = enum.Key
+	s.Enum = p.parseValues(s, "enum", enum.Items())
+}
+
+func (p *manifestParser) parseDefault(s *Schema, preset source.Node) {
+	if !preset.Exists() || value.IsDeferred(preset.Value) {
+		return
+	}
+
+	s.Default = p.parseValues(s, "default", []source.Node{preset})[0]
+
+	for _, violation := range s.Validate(s.Default, NullIsAbsent) {
+		if violation.IsRejected() {
+			subject := value.PathOf("default").Join(violation.Path).String()
+
+			d := p.errorf(preset.At(violation.Path).Range, "Radius rejects the type: %s", violation.Describe(subject))
+			d.Suggestion = violation.Suggestion
+		}
+	}
+}
+
+// parseValues returns the values of a keyword of s. YAML reads an unquoted 24.10 as the number
+// 24.1. If s requires strings, parseValues reports the first such value, and returns each as the
+// string that was meant.
+func (p *manifestParser) parseValues(s *Schema, keyword string, nodes []source.Node) value.List {
+	var values value.List
+
+	reported := false
+
+	for _, n := range nodes {
+		kind := n.Value.Kind()
+
+		isUnquoted := s.Kind == value.KindString && (kind == value.KindNumber || kind == value.KindBool)
+		if !isUnquoted {
+			values = append(values, n.Value)
+			continue
+		}
+
+		if !reported {
+			p.errorf(n.Range, "This string needs quotes: in %q, YAML reads %s, and the type is string.",
+				keyword, diag.KindName(kind))
+		}
+
+		reported = true
+		values = append(values, value.String(p.file.Code(n.Range)))
+	}
+
+	return values
+}
+
+// withCommon returns the root schema of a type with the [commonProperties] added. A type may
+// declare most of them, but not as something else.
+func (p *manifestParser) withCommon(declared *Schema) *Schema {
+	s := *declared
+	s.Properties = maps.Clone(commonProperties)
+
+	// An object without declared properties accepts any, and adding ours must not change that.
+	if len(declared.Properties) == 0 && !s.Closed && s.Additional == nil {
+		s.Additional = &Schema{}
+	}
+
+	for name, property := range declared.Properties {
+		if redefinesCommon(name, property) {
+			p.errorf(property.Range, "Every resource has %s already, and Radius rejects a type that changes it. "+
+				"Remove it, or choose another name.", diag.Quote(name))
+
+			continue
+		}
+
+		s.Properties[name] = property
+	}
+
+	if !slices.Contains(s.Required, "environment") {
+		s.Required = append(slices.Clip(s.Required), "environment")
+	}
+
+	return &s
+}
+
+func redefinesCommon(name string, property *Schema) bool {
+	switch common := commonProperties[name]; {
+	case IsReserved(name):
+		return true
+	case common == nil || property.Kind == value.KindAny:
+		return false
+	case common.Additional != nil:
+		return property.Additional == nil
+	default:
+		return property.Kind != common.Kind
+	}
+}

@@ -1,0 +1,107 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package source
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+// An Object is a [value.Object] that keeps the positions of its elements. It must not be modified
+// once it is in use as a value.
+type Object struct {
+	// Fields holds the elements whose keys are known.
+	Fields map[string]Node
+
+	// Rest holds the entries whose keys only a deployment knows. The object is open if there are
+	// any.
+	Rest []Entry
+}
+
+// An Entry is a part of an object whose keys are deferred: either a spread of a deferred object, or
+// an element with a deferred key.
+type Entry struct {
+	// Label is shown to users in place of the key.
+	Label string
+	Node  Node
+}
+
+// NewObject returns an empty object.
+func NewObject() *Object { return &Object{Fields: map[string]Node{}} }
+
+// Spread copies the elements of an object into o, replacing those with the same key. Spreading a
+// deferred value makes o open. Any other value adds nothing.
+func (o *Object) Spread(n Node) {
+	if value.IsDeferred(n.Value) {
+		n.Key, n.Spread = cmp.Or(n.Key, n.Range), true
+		o.Rest = append(o.Rest, Entry{Label: "...", Node: n})
+
+		return
+	}
+
+	maps.Insert(o.Fields, n.Fields())
+	o.Rest = append(o.Rest, n.Rest()...)
+}
+
+// Kind implements [value.Value].
+func (*Object) Kind() value.Kind { return value.KindObject }
+
+// Len implements [value.Collection].
+func (o *Object) Len() int { return len(o.Fields) }
+
+// Open implements [value.Collection].
+func (o *Object) Open() bool { return len(o.Rest) > 0 }
+
+// Keys implements [value.Object].
+func (o *Object) Keys() []string { return slices.Sorted(maps.Keys(o.Fields)) }
+
+// Get implements [value.Object].
+func (o *Object) Get(key string) value.Value { return o.Fields[key].Value }
+
+// With implements [value.Object]. A replaced element keeps its position.
+func (o *Object) With(elements value.Map) value.Object {
+	fields := maps.Clone(o.Fields)
+	for key, element := range elements {
+		fields[key] = fields[key].WithValue(element)
+	}
+
+	return &Object{Fields: fields, Rest: o.Rest}
+}
+
+// An Array is a [value.Array] that keeps the positions of its elements.
+type Array struct {
+	items []Node
+	open  bool
+}
+
+// NewArray returns an array of the given elements. It is open if one of them is a [Node.Spread].
+func NewArray(items []Node) *Array {
+	return &Array{items: items, open: slices.ContainsFunc(items, func(n Node) bool { return n.Spread })}
+}
+
+// Kind implements [value.Value].
+func (*Array) Kind() value.Kind { return value.KindArray }
+
+// Len implements [value.Collection].
+func (a *Array) Len() int { return len(a.items) }
+
+// Open implements [value.Collection].
+func (a *Array) Open() bool { return a.open }
+
+// Index implements [value.Array].
+func (a *Array) Index(i int) value.Value { return a.items[i].Value }
+
+// With implements [value.Array]. A replaced element keeps its position.
+func (a *Array) With(elements map[int]value.Value) value.Array {
+	items := slices.Clone(a.items)
+	for i, element := range elements {
+		items[i] = a.items[i].WithValue(element)
+		items[i].Spread = a.items[i].Spread
+	}
+
+	return NewArray(items)
+}

@@ -1,0 +1,141 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+// Package source connects values to the files that they were read from.
+//
+// A [File] translates byte offsets into lines and columns. A [Node] is a value with its position.
+// Collections keep the nodes of their elements, and strings keep the position of every byte through
+// escapes, slicing and concatenation, so no position ever has to be searched for.
+package source
+
+import (
+	"errors"
+	"sort"
+	"strings"
+	"sync"
+	"unicode/utf8"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+// ErrSyntax is the cause of a diagnostic about a file that is not valid in its language.
+var ErrSyntax = errors.New("syntax error")
+
+// A File is a decoded source file. It is immutable.
+type File struct {
+	// Name is the file name as the user gave it, with forward slashes.
+	Name string
+
+	// Text is the contents without a byte order mark, and with CRLF replaced by LF.
+	Text string
+
+	raw          string // Text with its original line endings
+	lines        []int  // the offset of the start of each line
+	continuation []int  // the offset of each byte that does not start a code point
+
+	parseJSON func() (Node, *diag.Diagnostic)
+}
+
+// NewFile decodes the contents of a file.
+func NewFile(name, contents string) *File {
+	raw := strings.TrimPrefix(contents, "\ufeff")
+	text := strings.ReplaceAll(raw, "\r\n", "\n")
+
+	file := &File{Name: name, Text: text, raw: raw, lines: []int{0}}
+	file.parseJSON = sync.OnceValues(func() (Node, *diag.Diagnostic) {
+		return ParseJSON(file.Slice(0, len(file.Text)))
+	})
+
+	for i := range len(text) {
+		if text[i] == '\n' {
+			file.lines = append(file.lines, i+1)
+		} else if !utf8.RuneStart(text[i]) {
+			file.continuation = append(file.continuation, i)
+		}
+	}
+
+	return file
+}
+
+// Pos returns the position of a byte offset in the text.
+func (f *File) Pos(offset int) diag.Pos {
+	line := sort.SearchInts(f.lines, offset+1)
+	start := f.lines[line-1]
+
+	// Counting code points instead would be quadratic for a file of one long line.
+	extraBytes := sort.SearchInts(f.continuation, offset) - sort.SearchInts(f.continuation, start)
+
+	return diag.Pos{Line: line, Column: offset - start - extraBytes + 1, Byte: offset}
+}
+
+// Range returns the range between two byte offsets.
+func (f *File) Range(start, end int) diag.Range {
+	return diag.Range{File: f.Name, Start: f.Pos(start), End: f.Pos(end)}
+}
+
+// Point returns the empty range at a line and column, for parsers that report no offsets. A
+// position beyond the end of its line or of the file is clamped.
+func (f *File) Point(line, column int) diag.Range {
+	span := f.line(min(max(line, 1), len(f.lines)))
+	offset := span.Start + sort.Search(span.End-span.Start, func(i int) bool {
+		return f.Pos(span.Start+i+1).Column > column
+	})
+
+	return f.Range(offset, offset)
+}
+
+// Code returns the source code that rng covers.
+func (f *File) Code(rng diag.Range) string { return f.Text[rng.Start.Byte:rng.End.Byte] }
+
+// line returns the span of a line without its newline.
+func (f *File) line(number int) value.Span {
+	if number == len(f.lines) {
+		return value.Span{Start: f.lines[number-1], End: len(f.Text)}
+	}
+
+	return value.Span{Start: f.lines[number-1], End: f.lines[number] - 1}
+}
+
+// Errorf is like [diag.Errorf] for a range of f, and adds the first line of the range as the
+// excerpt.
+func (f *File) Errorf(cause error, rng diag.Range, format string, args ...any) *diag.Diagnostic {
+	line := f.line(rng.Start.Line)
+	span := value.Span{Start: rng.Start.Byte, End: min(rng.End.Byte, line.End)}
+
+	d := diag.Errorf(cause, rng, format, args...)
+	d.Excerpt = diag.Excerpt{Text: line.Of(f.Text), Offset: line.Start, Span: span.Shift(-line.Start)}
+
+	return d
+}
+
+// Slice returns the text between two byte offsets as a string node.
+func (f *File) Slice(start, end int) Node {
+	return Node{Value: value.String(f.Text[start:end]), Range: f.Range(start, end), file: f}
+}
+
+// JSON returns the result of [ParseJSON] for the file, which it parses only once.
+func (f *File) JSON() (Node, *diag.Diagnostic) { return f.parseJSON() }
+
+// Contents returns the whole file as a string node, with its original line endings.
+func (f *File) Contents() Node {
+	if len(f.raw) == len(f.Text) {
+		return f.Slice(0, len(f.Text))
+	}
+
+	var b Builder
+
+	offset := 0
+	for line := range strings.SplitAfterSeq(f.raw, "\r\n") {
+		text, hasCRLF := strings.CutSuffix(line, "\r\n")
+		b.Append(f.Slice(offset, offset+len(text)))
+		offset += len(text)
+
+		if hasCRLF {
+			b.Append(Node{Value: value.String("\r\n"), Range: f.Range(offset, offset+1)})
+			offset++
+		}
+	}
+
+	return b.Node(f.Range(0, len(f.Text)))
+}

@@ -1,0 +1,175 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package value
+
+import (
+	"errors"
+	"slices"
+	"strings"
+)
+
+// ErrOpen is the reason of a deferred value that depends on the elements that a deployment adds to
+// an open collection.
+var ErrOpen = errors.New("open collection")
+
+// A Deferred is a value that only a deployment knows, such as the host name of a database that does
+// not exist yet.
+//
+// A string can be deferred in part. Such a partial string has gaps, and everything between the gaps
+// is known.
+type Deferred struct {
+	// Source is how the value is shown to users: "${db.properties.host}", or "https://${host}/" for
+	// a partial string. It is empty if the value was computed from others and has no source code of
+	// its own.
+	Source string
+
+	// Gaps lists the deferred parts of a partial string, in order. It is nil if the whole value is
+	// deferred.
+	Gaps []Gap
+
+	// Type is the declared kind of the value, or KindAny.
+	Type Kind
+
+	// Reason explains why the value is not available.
+	Reason error
+}
+
+// Kind implements [Value].
+func (d *Deferred) Kind() Kind { return d.Type }
+
+// A Gap is a deferred part of a partial string.
+type Gap struct {
+	// Span is the part of [Deferred.Source] that stands in for the missing text.
+	Span
+
+	// Segment reports whether the missing text is one segment of a resource ID, which cannot
+	// contain a slash.
+	Segment bool
+}
+
+// A Span is the half-open range of byte offsets [Start, End) in a string.
+type Span struct{ Start, End int }
+
+// SpanOf returns the span that covers all of s.
+func SpanOf(s string) Span { return Span{End: len(s)} }
+
+// Of returns the part of text that s covers.
+func (s Span) Of(text string) string { return text[s.Start:s.End] }
+
+// Shift returns s moved by offset bytes.
+func (s Span) Shift(offset int) Span { return Span{Start: s.Start + offset, End: s.End + offset} }
+
+// Contains reports whether other lies within s.
+func (s Span) Contains(other Span) bool { return s.Start <= other.Start && other.End <= s.End }
+
+// Overlaps reports whether s and other have a byte in common.
+func (s Span) Overlaps(other Span) bool { return s.Start < other.End && other.Start < s.End }
+
+// A Text is a uniform view of a string that is either known or partial.
+type Text struct {
+	// Source is the string, with the source code of each gap in its place.
+	Source string
+
+	// Gaps and Reason are those of a partial string, and nil for a known one.
+	Gaps   []Gap
+	Reason error
+}
+
+// TextOf returns v as a [Text], and reports whether v is a known or partial string.
+func TextOf(v Value) (Text, bool) {
+	switch v := v.(type) {
+	case String:
+		return Text{Source: string(v)}, true
+	case *Deferred:
+		if v.Gaps != nil {
+			return Text{Source: v.Source, Gaps: v.Gaps, Reason: v.Reason}, true
+		}
+	}
+
+	return Text{}, false
+}
+
+// Value returns t as a [String] if it has no gaps, and as a [*Deferred] otherwise.
+func (t Text) Value() Value {
+	if len(t.Gaps) == 0 {
+		return String(t.Source)
+	}
+
+	return &Deferred{Source: t.Source, Gaps: t.Gaps, Type: KindString, Reason: t.Reason}
+}
+
+// Masked returns the source with every byte of every gap replaced by an underscore. Scanners use it
+// so that they do not mistake the source code of a gap for a part of the string. Offsets are the
+// same as in the source.
+func (t Text) Masked() string {
+	if len(t.Gaps) == 0 {
+		return t.Source
+	}
+
+	masked := []byte(t.Source)
+	for _, gap := range t.Gaps {
+		for i := gap.Start; i < gap.End; i++ {
+			masked[i] = '_'
+		}
+	}
+
+	return string(masked)
+}
+
+// HasKnownSlashes reports whether no gap can contain a slash, so that t can be split into the
+// segments of a resource ID.
+func (t Text) HasKnownSlashes() bool {
+	return !slices.ContainsFunc(t.Gaps, func(gap Gap) bool { return !gap.Segment })
+}
+
+// Slice returns the part of t that span covers. The span must not start or end inside a gap.
+func (t Text) Slice(span Span) Text {
+	slice := Text{Source: span.Of(t.Source)}
+
+	for _, gap := range t.Gaps {
+		if span.Contains(gap.Span) {
+			gap.Span = gap.Shift(-span.Start)
+			slice.Gaps = append(slice.Gaps, gap)
+			slice.Reason = t.Reason
+		}
+	}
+
+	return slice
+}
+
+// Concat concatenates strings, any of which may be unknown or deferred. The result is unknown if a
+// part is. Deferred parts become the gaps of a partial string, whose reason joins their reasons.
+func Concat(parts ...Value) Value {
+	var (
+		text    strings.Builder
+		gaps    []Gap
+		reasons []error
+	)
+
+	for _, part := range parts {
+		switch part := part.(type) {
+		case Unknown:
+			return UnknownOf(KindString)
+
+		case *Deferred:
+			own := part.Gaps
+			if own == nil {
+				own = []Gap{{Span: SpanOf(part.Source)}}
+			}
+
+			for _, gap := range own {
+				gap.Span = gap.Shift(text.Len())
+				gaps = append(gaps, gap)
+			}
+
+			reasons = append(reasons, part.Reason)
+			text.WriteString(part.Source)
+
+		case String:
+			text.WriteString(string(part))
+		}
+	}
+
+	return Text{Source: text.String(), Gaps: gaps, Reason: errors.Join(reasons...)}.Value()
+}

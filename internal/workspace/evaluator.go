@@ -1,0 +1,125 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package workspace
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/eval"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/syntax"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+// This file teaches the Bicep evaluator about Radius expressions, which are plain strings to Bicep.
+
+var bicepAdvice = map[string]string{
+	"context": "Bicep itself has no context. " +
+		"Write the whole expression for Radius as a string: '{{context.resource.name}}'.",
+}
+
+// NewEvaluator returns an evaluator for a Bicep file of the workspace. resource is
+// [eval.Config.Resource], and may be nil.
+func (w *Workspace) NewEvaluator(
+	file *syntax.File, parameters value.Map, resource func(*syntax.Resource) value.Value,
+) *eval.Evaluator {
+	return eval.New(file, eval.Config{
+		Files:      w.files,
+		Parameters: parameters,
+		Resource:   resource,
+		Advice:     bicepAdvice,
+		OnInspect:  rejectInspectedExpression,
+		OnDefer:    reportHiddenExpressions,
+	})
+}
+
+// rejectInspectedExpression fails an operation that examines a string with an expression. Bicep
+// runs before Radius, so the operation sees the expression and not its result.
+func rejectInspectedExpression(inspection eval.Inspection) error {
+	expressions := expressionsIn(inspection.Value)
+
+	// A parameter may or may not contain an expression, so examining it is legitimate.
+	if len(expressions) == 0 || inspection.Value.OriginAt(expressions[0].Offset).Parameter {
+		return nil
+	}
+
+	var action string
+
+	switch operation := inspection.Operation.(type) {
+	case *syntax.Call:
+		action = "calls " + operation.Name + " with"
+	case *syntax.Access:
+		action = "looks up"
+	case *syntax.For:
+		action = "loops over"
+	default:
+		action = "compares"
+	}
+
+	return diag.Errorf(ErrInspectedExpression, inspection.Operand.Range(),
+		"Bicep %s this string before Radius resolves the expression in it. "+
+			"Do this in the module, or with a condition inside the braces.", action)
+}
+
+// reportHiddenExpressions returns a diagnostic if deferring a value keeps expressions from being
+// checked. Those in its own literals are still checked, unless an unknown function may rewrite
+// them.
+func reportHiddenExpressions(deferral eval.Deferral) error {
+	inReferences := slices.ContainsFunc(deferral.References, hasExpression)
+
+	if unknown, ok := errors.AsType[*eval.UnknownFunctionError](deferral.Reason); ok {
+		call := unknown.Call.Range()
+		inArguments := slices.ContainsFunc(deferral.Literals, func(literal source.Node) bool {
+			return call.Contains(literal.Range) && hasExpression(literal)
+		})
+
+		if inArguments || slices.ContainsFunc(unknown.Args, hasExpression) {
+			return diag.Errorf(eval.ErrSkipped, call,
+				"The function %s is not evaluated, so the expressions in its arguments are not checked.",
+				unknown.Call.Name)
+		}
+	}
+
+	if inReferences {
+		return diag.Errorf(eval.ErrSkipped, deferral.Expr.Range(),
+			"This value is not known before deployment, so the expressions in it are not checked. "+
+				"Pass values for the parameters that it depends on.")
+	}
+
+	return nil
+}
+
+// hasExpression reports whether any string that is or may end up in n has an expression.
+func hasExpression(n source.Node) bool {
+	for _, nested := range n.Walk() {
+		if len(expressionsIn(nested)) > 0 || slices.ContainsFunc(nested.Literals, hasExpression) {
+			return true
+		}
+	}
+
+	return false
+}
+
+func expressionsIn(n source.Node) []paramresolver.Expression {
+	text, ok := value.TextOf(n.Value)
+	if !ok {
+		return nil
+	}
+
+	return paramresolver.Scan(text.Masked()).Expressions
+}
+
+// notEvaluated returns the diagnostic for a deferred value that hides recipes or parameters.
+// subject names what is hidden.
+func notEvaluated(n source.Node, subject string) *diag.Diagnostic {
+	if d := eval.Diagnostic(n.Value); d != nil {
+		return d
+	}
+
+	return n.Errorf(eval.ErrSkipped,
+		"%s cannot be checked, because Bicep parameters have no value. Pass values for them.", subject)
+}

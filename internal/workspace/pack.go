@@ -1,0 +1,188 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package workspace
+
+import (
+	"cmp"
+	"maps"
+	"strings"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/eval"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/syntax"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/module"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+// A Pack is a recipe pack.
+type Pack struct {
+	Declaration
+
+	// Recipes lists the recipes that could be evaluated, sorted by type. They have only the
+	// parameters of the pack.
+	Recipes []*Recipe
+}
+
+// A Recipe says which module to deploy for a resource type, and with which parameters.
+type Recipe struct {
+	// Type is the resource type, as the pack spells it.
+	Type string
+
+	// Definition is the recipe as written: an object, which may have invalid fields, or an unknown
+	// value.
+	Definition source.Node
+
+	// Kind and Source are the fields of those names, or "" if they are not known strings.
+	Kind   module.Language
+	Source string
+
+	// PackParameters holds the parameters of the pack, and Parameters those merged with the
+	// environment's. Both are results of [MergeParameters].
+	PackParameters, Parameters source.Node
+
+	// Environment is the environment that uses the recipe. It is nil in [Pack.Recipes].
+	Environment *Environment
+
+	// Module is the interface of the module, or nil if it was not passed.
+	Module *module.Module
+}
+
+// Outputs returns the mapping from properties to module outputs, as written.
+func (r *Recipe) Outputs() source.Node { return r.Definition.Get("outputs") }
+
+// TakesContext reports whether the module is known to take the context itself, in which case Radius
+// does not resolve expressions. All of Radius's own modules do.
+func (r *Recipe) TakesContext() bool {
+	if r.Module != nil {
+		return r.Module.TakesContext()
+	}
+
+	return strings.HasPrefix(r.Source, "ghcr.io/radius-project/")
+}
+
+// MergeParameters returns base with the parameters of override replacing those of the same name, as
+// in pkg/recipes/util/merge.go of Radius. Null parameters are dropped. The result is an object,
+// which is open if an operand is deferred, or is unknown if an operand is.
+func MergeParameters(base, override source.Node) source.Node {
+	if value.IsUnknown(base.Value) || value.IsUnknown(override.Value) {
+		return base.WithValue(value.UnknownOf(value.KindObject))
+	}
+
+	merged := source.NewObject()
+	merged.Spread(base)
+	merged.Spread(override)
+
+	maps.DeleteFunc(merged.Fields, func(_ string, parameter source.Node) bool { return value.IsNull(parameter.Value) })
+
+	return base.WithValue(merged)
+}
+
+// A packName is an index key for the name of a pack, either in one file or in any.
+type packName struct {
+	name    string // in lower case
+	file    string
+	anyFile bool
+}
+
+func (l *loader) addPack(decl Declaration) {
+	recipes := decl.Properties.Get("recipes")
+	if rest := decl.Properties.Rest(); !recipes.Exists() && len(rest) > 0 {
+		recipes = rest[0].Node
+	}
+
+	if value.IsDeferred(recipes.Value) {
+		l.report(notEvaluated(recipes, "The recipes of "+diag.Quote(decl.Name)))
+		return
+	}
+
+	if !recipes.IsObject() {
+		l.report(recipes.Errorf(ErrInvalidField,
+			`The properties of a recipe pack need "recipes": an object with a recipe for each resource type.`))
+
+		return
+	}
+
+	pack := &Pack{Declaration: decl}
+	l.Packs = append(l.Packs, pack)
+
+	for resourceType, definition := range recipes.Fields() {
+		pack.addRecipe(resourceType, definition)
+		l.recipeTypes[strings.ToLower(resourceType)] = true
+	}
+
+	for _, entry := range recipes.Rest() {
+		pack.blockers = append(pack.blockers, notEvaluated(entry.Node, "Some of the recipes"))
+	}
+
+	name := strings.ToLower(pack.Name)
+	l.packsByName[packName{name: name, file: decl.Properties.Range.File}] = pack
+
+	if anywhere := (packName{name: name, anyFile: true}); l.packsByName[anywhere] == nil {
+		l.packsByName[anywhere] = pack
+	}
+}
+
+func (p *Pack) addRecipe(resourceType string, definition source.Node) {
+	subject := "The recipe for " + diag.Quote(resourceType)
+
+	if value.IsDeferred(definition.Value) {
+		p.blockers = append(p.blockers, notEvaluated(definition, subject))
+		return
+	}
+
+	if !definition.IsObject() && !value.IsUnknown(definition.Value) {
+		p.blockers = append(p.blockers, definition.Errorf(ErrInvalidField,
+			"%s must be an object, not %s.", subject, diag.KindName(definition.Value.Kind())))
+
+		return
+	}
+
+	kind, _ := definition.Get("kind").AsString()
+	address, _ := definition.Get("source").AsString()
+	parameters := MergeParameters(definition.Get("parameters"), source.Node{})
+
+	p.Recipes = append(p.Recipes, &Recipe{
+		Type:           resourceType,
+		Definition:     definition,
+		Kind:           module.Language(kind),
+		Source:         address,
+		PackParameters: parameters,
+		Parameters:     parameters,
+	})
+}
+
+// packReference returns the value of a reference to a pack, and nil for any other resource. Its ID
+// is deferred, but is recorded so that [loader.linkPacks] can recognize it.
+func (l *loader) packReference(resource *syntax.Resource) value.Value {
+	if intendedType(resource) != PackType {
+		return nil
+	}
+
+	id := eval.DeployTime(resource.Symbol() + ".id")
+	l.packIDs[id] = resource
+
+	reference := source.NewObject()
+	reference.Spread(source.Node{Value: eval.DeployTime(resource.Symbol())})
+
+	return reference.With(value.Map{"id": id})
+}
+
+// packWithID returns the declaration of the pack whose ID v is, or nil.
+func (l *loader) packWithID(v value.Value) *syntax.Resource {
+	if id, ok := v.(*value.Deferred); ok {
+		return l.packIDs[id]
+	}
+
+	return nil
+}
+
+// findPack returns the pack with the given name or ID, or nil. It prefers one in the given file.
+func (l *loader) findPack(nameOrID, file string) *Pack {
+	name := strings.ToLower(lastSegment(nameOrID))
+	return cmp.Or(l.packsByName[packName{name: name, file: file}], l.packsByName[packName{name: name, anyFile: true}])
+}
+
+// lastSegment returns the name at the end of an ID. It returns a name unchanged.
+func lastSegment(id string) string { return id[strings.LastIndexByte(id, '/')+1:] }

@@ -1,0 +1,238 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+// Package workspace loads a set of files into typed, indexed recipe packs, environments and
+// resource types, and merges recipe parameters as Radius does.
+//
+// [Load] is the one entry point of both the provider and the command. It parses each file at most
+// once.
+package workspace
+
+import (
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/syntax"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/module"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/resourcetype"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+// Causes of the diagnostics of this package. It also passes on those of the packages source, eval
+// and resourcetype.
+var (
+	// ErrInvalidField means that a field of a pack or an environment is missing, unknown or of the
+	// wrong type.
+	ErrInvalidField = errors.New("invalid field")
+
+	// ErrMisplacedKey means that a key belongs at another level.
+	ErrMisplacedKey = errors.New("misplaced key")
+
+	// ErrMisspelledType means that the type of a pack or an environment is misspelled.
+	ErrMisspelledType = errors.New("misspelled resource type")
+
+	// ErrDuplicateRecipe means that an environment has two recipes for one type.
+	ErrDuplicateRecipe = errors.New("duplicate recipe")
+
+	// ErrInspectedExpression means that Bicep examines a string before Radius has resolved the
+	// expression in it.
+	ErrInspectedExpression = errors.New("expression inspected by Bicep")
+)
+
+// Options configures [Load]. Every field is optional.
+type Options struct {
+	// Parameters holds values for the parameters of the Bicep files. They may be unknown.
+	Parameters value.Map
+
+	// Modules holds the modules that recipes deploy, keyed by their source with or without its
+	// version.
+	Modules map[string]*module.Module
+
+	// Open reads a file that is imported or loaded, but is not among the given files. It returns
+	// nil if the file is not available.
+	Open func(name string) *source.File
+}
+
+// A Workspace is everything that a set of files declares. It is not safe for concurrent use,
+// because imported files are loaded on demand.
+type Workspace struct {
+	Types        resourcetype.Registry
+	Packs        []*Pack
+	Environments []*Environment
+
+	// Bicep lists the Bicep files that declare a pack, an environment or a resource of an
+	// application. One file may declare all three.
+	Bicep []*syntax.File
+
+	// Parameters is [Options.Parameters].
+	Parameters value.Map
+
+	// Diagnostics lists the problems that loading ran into. Whatever they do not affect has been
+	// loaded.
+	Diagnostics diag.Diagnostics
+
+	// Unknown reports whether the set of recipes depends on an unknown parameter.
+	Unknown bool
+
+	files        *fileSet
+	overrides    map[string][]source.Node // see [Workspace.Overrides]
+	disabledPack string                   // the symbol of a pack whose condition is false, if any
+}
+
+// Load reads recipe packs, environments and applications in Bicep, packs and environments in the
+// JSON of the Radius API, and manifests of resource types. It ignores any other file, unless one of
+// those imports it.
+//
+// A mistake in a file is not an error, but one of [Workspace.Diagnostics]. Load returns an error if
+// none of the files is relevant, or if an option names a parameter or a module that no file has.
+func Load(files []*source.File, options Options) (*Workspace, *diag.Diagnostic) {
+	l := &loader{
+		Workspace: &Workspace{
+			Parameters: options.Parameters,
+			files:      newFileSet(files, options.Open),
+			overrides:  map[string][]source.Node{},
+		},
+		packsByName: map[packName]*Pack{},
+		packIDs:     map[*value.Deferred]*syntax.Resource{},
+		packNames:   map[*syntax.Resource]string{},
+		recipeTypes: map[string]bool{},
+	}
+
+	byFormat := classify(files)
+
+	candidates := l.loadBicep(byFormat[formatBicep])
+
+	for _, file := range byFormat[formatJSON] {
+		l.loadJSON(file)
+	}
+
+	for _, environment := range l.Environments {
+		l.linkPacks(environment)
+	}
+
+	l.loadManifests(byFormat[formatManifest])
+
+	// An application is recognized by the types that it uses, which are known only now.
+	for _, file := range candidates {
+		if declares(file, l.isKnownType) {
+			l.addBicep(file)
+		}
+	}
+
+	if l.isEmpty() && len(byFormat[formatManifest]) == 0 {
+		if len(byFormat[formatTemplate]) > 0 {
+			return nil, diag.Newf("This is the output of bicep build. Pass the Bicep file itself.")
+		}
+
+		return nil, diag.Newf("There is no recipe pack, environment, application or resource type in these files.")
+	}
+
+	if err := l.checkParameterNames(); err != nil {
+		return nil, err
+	}
+
+	if err := l.attachModules(options.Modules); err != nil {
+		return nil, err
+	}
+
+	return l.Workspace, nil
+}
+
+// A loader holds the indexes that are needed only while loading.
+type loader struct {
+	*Workspace
+
+	packsByName map[packName]*Pack
+	packIDs     map[*value.Deferred]*syntax.Resource // the declaration behind each value of pack.id
+	packNames   map[*syntax.Resource]string          // the name of each declared or existing pack
+	recipeTypes map[string]bool                      // the types that have a recipe, in lower case
+}
+
+func (l *loader) report(diags ...*diag.Diagnostic) { l.Diagnostics = append(l.Diagnostics, diags...) }
+
+func (l *loader) isEmpty() bool {
+	return len(l.Bicep)+len(l.Packs)+len(l.Environments)+len(l.Diagnostics) == 0
+}
+
+func (l *loader) isKnownType(name string) bool {
+	return l.Types.Find(name) != nil || l.recipeTypes[strings.ToLower(name)]
+}
+
+func (l *loader) loadManifests(files []*source.File) {
+	manifests := make([]*resourcetype.Manifest, len(files))
+	for i, file := range files {
+		manifests[i] = resourcetype.Parse(file)
+	}
+
+	types, diags := resourcetype.NewRegistry(manifests)
+	l.Types = types
+	l.report(diags...)
+}
+
+// checkParameterNames returns an error for a value whose parameter no file declares.
+func (l *loader) checkParameterNames() *diag.Diagnostic {
+	declared := map[string]bool{}
+
+	for _, file := range l.Bicep {
+		for _, decl := range file.Decls {
+			switch decl.(type) {
+			case *syntax.Param, *syntax.BadDecl:
+				declared[decl.Symbol()] = true
+			}
+		}
+	}
+
+	for _, name := range l.Parameters.Keys() {
+		if !declared[name] {
+			return diag.Newf("No file has a parameter %s.", diag.Quote(name)).
+				Suggest(name, slices.Sorted(maps.Keys(declared)))
+		}
+	}
+
+	return nil
+}
+
+// attachModules sets the module of each recipe. It returns an error for a module that no recipe
+// deploys.
+func (l *loader) attachModules(modules map[string]*module.Module) *diag.Diagnostic {
+	bySource := map[string][]*Recipe{}
+
+	for _, pack := range l.Packs {
+		for _, recipe := range pack.Recipes {
+			bySource[recipe.Source] = append(bySource[recipe.Source], recipe)
+		}
+	}
+
+	sources := slices.Sorted(maps.Keys(bySource))
+
+	// An address with a version sorts after the one without, and so takes precedence.
+	for _, address := range slices.Sorted(maps.Keys(modules)) {
+		var recipes []*Recipe
+		for _, candidate := range sources {
+			if module.MatchSource(address, candidate) {
+				recipes = append(recipes, bySource[candidate]...)
+			}
+		}
+
+		if len(recipes) == 0 {
+			return diag.Newf("No recipe has the source %s.", diag.Quote(address)).Suggest(address, sources)
+		}
+
+		for _, recipe := range recipes {
+			recipe.Module = modules[address]
+		}
+	}
+
+	return nil
+}
+
+// Disables reports whether a #disable-next-line directive with the given code applies to the line
+// on which rng starts.
+func (w *Workspace) Disables(code string, rng diag.Range) bool {
+	file := w.files.trees[rng.File]
+	return file != nil && slices.Contains(file.Disabled[rng.Start.Line], code)
+}
