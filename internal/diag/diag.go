@@ -150,9 +150,9 @@ func (ds Diagnostics) Errors() Diagnostics {
 	return slices.DeleteFunc(slices.Clone(ds), func(d *Diagnostic) bool { return d.Severity != Error })
 }
 
-// Sorted returns the diagnostics ordered by position and resource type, without those that would
-// print the same line as an earlier one.
-func (ds Diagnostics) Sorted() Diagnostics {
+// SortedUnique returns the diagnostics ordered by position and resource type, without those that
+// would print the same line as an earlier one.
+func (ds Diagnostics) SortedUnique() Diagnostics {
 	var sorted Diagnostics
 
 	printed := map[string]bool{}

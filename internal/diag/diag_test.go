@@ -63,8 +63,8 @@ func TestSorted(t *testing.T) {
 
 	rapid.Check(t, func(t *rapid.T) {
 		shuffled := rapid.Permutation(withDuplicate).Draw(t, "diagnostics")
-		if diff := cmp.Diff(want, shuffled.Sorted()); diff != "" {
-			t.Errorf("Sorted() differs (-want +got):\n%s", diff)
+		if diff := cmp.Diff(want, shuffled.SortedUnique()); diff != "" {
+			t.Errorf("SortedUnique() differs (-want +got):\n%s", diff)
 		}
 	})
 }

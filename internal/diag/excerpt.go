@@ -10,8 +10,8 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
-// excerptWidth is the most characters of an excerpt that are shown. A longer line would wrap in a
-// terminal, away from its underline.
+// excerptWidth is the maximum number of characters of an excerpt that are shown. A longer line
+// would wrap in a terminal, away from its underline.
 const excerptWidth = 100
 
 // An Excerpt is a piece of source code, such as an expression or a line of a file, with the

@@ -76,5 +76,5 @@ func comparesNegation(n *paramresolver.Comparison) bool {
 		return false
 	}
 
-	return !paramresolver.Equals(right, value.Bool(true)) && !paramresolver.Equals(right, value.Bool(false))
+	return !paramresolver.LooseEqual(right, value.Bool(true)) && !paramresolver.LooseEqual(right, value.Bool(false))
 }

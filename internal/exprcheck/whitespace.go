@@ -20,7 +20,8 @@ var ErrLineBreak = errors.New("line break around an expression")
 // SurroundingWhitespace reports whitespace that stays at the start or end of a single-line result.
 func SurroundingWhitespace(t paramresolver.Template) diag.Diagnostics {
 	single := t.IsSingleExpression()
-	if isDocument := !single && strings.Contains(strings.TrimSpace(t.Text), "\n"); isDocument {
+	isDocument := !single && strings.Contains(strings.TrimSpace(t.Text), "\n")
+	if isDocument {
 		return nil
 	}
 

@@ -45,7 +45,7 @@ func Run(ws *workspace.Workspace, environment string) (diag.Diagnostics, *diag.D
 		}
 	}
 
-	return diags.Sorted(), nil
+	return diags.SortedUnique(), nil
 }
 
 // A finding is a diagnostic with what the driver needs to know about it.
@@ -59,28 +59,21 @@ type finding struct {
 // runRules runs every rule, and hands each problem to the rule that has its cause. A problem that
 // no rule claims is returned as the error, so that it cannot pass unnoticed.
 func runRules(m *model) ([]finding, *diag.Diagnostic) {
-	var findings []finding
-
-	passByCause := map[error]*Pass{}
-
 	var passes []*Pass
 	for _, rule := range Rules() {
-		pass := &Pass{model: m, rule: rule}
-		passes = append(passes, pass)
-
-		for _, cause := range rule.Causes {
-			passByCause[cause] = pass
-		}
+		passes = append(passes, &Pass{model: m, rule: rule})
 	}
 
 	for _, p := range m.problems {
-		pass := passByCause[p.Cause]
-		if pass == nil {
+		i := slices.IndexFunc(passes, func(pass *Pass) bool { return pass.rule.claims(p.Diagnostic) })
+		if i < 0 {
 			return nil, p.Diagnostic
 		}
 
-		pass.report(p.site, p.Diagnostic)
+		passes[i].report(p.site, p.Diagnostic)
 	}
+
+	var findings []finding
 
 	for _, pass := range passes {
 		if pass.rule.Run != nil {

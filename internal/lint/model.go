@@ -18,8 +18,8 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/workspace"
 )
 
-// maxCombinations is the most combinations of values that are tried for one expression. Beyond it,
-// the rules that depend on values skip the expression.
+// maxCombinations is the maximum number of combinations of values that are tried for one
+// expression. Beyond it, the rules that depend on values skip the expression.
 const maxCombinations = 1000
 
 // A model is the view of a workspace that all rules share.
@@ -51,7 +51,7 @@ type recipe struct {
 	*workspace.Recipe
 
 	// schema describes the properties of the type. It is nil if no manifest has the type, or if the
-	// type accepts any property.
+	// type has additionalProperties.
 	schema *resourcetype.Schema
 
 	// templates lists the strings in the parameters, whether or not Radius resolves them.

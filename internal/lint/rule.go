@@ -11,6 +11,7 @@ package lint
 
 import (
 	"cmp"
+	"errors"
 	"maps"
 	"slices"
 
@@ -25,15 +26,14 @@ type Rule struct {
 	// Severity is the severity of all its findings.
 	Severity diag.Severity
 
-	// Doc says what the rule reports and why, in Markdown. The reference of rules is generated from
-	// it.
+	// Doc says what the rule reports and why, in Markdown. The rule reference is generated from it.
 	Doc string
 
 	// Run reports the findings. It may be nil if the rule has Causes.
 	Run func(*Pass)
 
-	// Causes makes findings of the diagnostics that loading and rendering return with one of these
-	// causes.
+	// Causes lists sentinel errors. The rule reports each diagnostic from loading and rendering
+	// that has one of them as its cause.
 	Causes []error
 
 	// Supersedes lists the IDs of the rules whose findings about the same expression merely follow
@@ -47,6 +47,11 @@ type Rule struct {
 	// PerType marks a rule whose finding is dropped if the recipes of several types share the
 	// expression through a variable, and the finding does not hold for all of them.
 	PerType bool
+}
+
+// claims reports whether the cause of d is one of the rule's causes.
+func (r *Rule) claims(d *diag.Diagnostic) bool {
+	return slices.ContainsFunc(r.Causes, func(cause error) bool { return errors.Is(d, cause) })
 }
 
 var registry = map[string]*Rule{}

@@ -80,7 +80,8 @@ func checkReachable(pass *Pass, e *expression) {
 	visit(e.Root)
 }
 
-// longEnum is the number of members from which naming all but two looks like an oversight.
+// longEnum is the minimum size of an enum at which naming all but two members looks like an
+// oversight.
 const longEnum = 5
 
 func checkFallthrough(pass *Pass, e *expression) {
@@ -120,7 +121,7 @@ func fallingThrough(e *expression, v *render.Variable, last paramresolver.Node) 
 
 	for _, member := range v.Schema.Enum {
 		selectsLast := slices.ContainsFunc(e.outcomes, func(o outcome) bool {
-			return o.branch == last && paramresolver.Equals(member, o.assignment.Value(v))
+			return o.branch == last && paramresolver.LooseEqual(member, o.assignment.Value(v))
 		})
 
 		if selectsLast && !v.IsComparedWith(member) {
@@ -141,7 +142,7 @@ func mentions(branch paramresolver.Node, member value.Value) bool {
 }
 
 func describeMember(v *render.Variable, member value.Value) string {
-	if paramresolver.Equals(member, v.Schema.Default) {
+	if paramresolver.LooseEqual(member, v.Schema.Default) {
 		return value.Display(member) + " (the default)"
 	}
 
@@ -162,7 +163,7 @@ func checkHiddenDefaults(pass *Pass, e *expression) {
 			}
 
 			actual, intended := a.Reduce(e.Expression), a.With(v, v.Schema.Default).Reduce(e.Expression)
-			if value.IsNull(actual) || paramresolver.Equals(actual, intended) {
+			if value.IsNull(actual) || paramresolver.LooseEqual(actual, intended) {
 				continue
 			}
 

@@ -112,7 +112,10 @@ func checkKind(pass *Pass, r *recipe) {
 	kinds := []string{string(module.Bicep), string(module.Terraform)}
 
 	field, missing := r.field("kind")
-	if kind, isString := field.AsString(); missing || isString && !slices.Contains(kinds, kind) {
+	kind, isString := field.AsString()
+	invalid := isString && !slices.Contains(kinds, kind)
+
+	if missing || invalid {
 		pass.reportf(r.atValue(field, nil), `The "kind" of a recipe must be "bicep" or "terraform".`).
 			Suggest(kind, kinds)
 	}

@@ -24,33 +24,33 @@ func init() {
 			ID:       "no-such-input",
 			Severity: diag.Error,
 			Doc:      "A recipe sets a parameter that its module does not declare. Requires the module.",
-			Run:      eachModule(checkInputNames),
+			Run:      eachRecipeWithModule(checkInputNames),
 		},
 		&Rule{
 			ID:       "invalid-input",
 			Severity: diag.Error,
 			Doc: "For some resource, a parameter has the wrong type for its module, or is not one of the " +
 				"allowed values. Nested values are not validated. Requires the module.",
-			Run: eachModule(checkInputValues),
+			Run: eachRecipeWithModule(checkInputValues),
 		},
 		&Rule{
 			ID:       "missing-input",
 			Severity: diag.Warning,
 			Doc: "Neither the pack nor an environment sets a required input of the module, " +
 				"so a deployment fails unless the developer sets it. Requires the module.",
-			Run: eachModule(checkRequiredInputs),
+			Run: eachRecipeWithModule(checkRequiredInputs),
 		},
 		&Rule{
 			ID:       "no-such-output",
 			Severity: diag.Error,
 			Doc:      "A recipe maps an output that its module does not declare. Requires the module.",
-			Run:      eachModule(checkModuleOutputs),
+			Run:      eachRecipeWithModule(checkModuleOutputs),
 		},
 	)
 }
 
-// eachModule is like [eachRecipe], but skips the recipes whose module is not known.
-func eachModule(check func(*Pass, *recipe)) func(*Pass) {
+// eachRecipeWithModule is like [eachRecipe], but skips the recipes whose module is not known.
+func eachRecipeWithModule(check func(*Pass, *recipe)) func(*Pass) {
 	return eachRecipe(func(pass *Pass, r *recipe) {
 		if r.Module != nil {
 			check(pass, r)

@@ -103,7 +103,8 @@ func checkDeclared(pass *Pass, e *expression) {
 
 		d := pass.reportf(e.at(p.KeySpan()), "%s has no property %s.", owner, diag.Quote(key))
 
-		if isFieldOfConnection := p.Keys[0] == "connections" && p.Depth == 2; isFieldOfConnection {
+		isFieldOfConnection := p.Keys[0] == "connections" && p.Depth == 2
+		if isFieldOfConnection {
 			d.Advice = fmt.Sprintf("To read the connected resource, write %s.%s.properties.%s.",
 				recipecontext.ConnectionsPath, p.Keys[1], key)
 
@@ -133,8 +134,9 @@ func checkAttributes(pass *Pass, e *expression) {
 	}
 }
 
-// checkNeverSet relies on pkg/dynamicrp/backend/processor/dynamicresource.go, where Radius stores
-// outputs after the recipe has run, and keeps only the name of the secrets.
+// checkNeverSet reports reads of the recipe's own outputs and of connected secrets. It relies on
+// pkg/dynamicrp/backend/processor/dynamicresource.go, where Radius stores outputs after the recipe
+// has run, and keeps only the name of the secrets.
 func checkNeverSet(pass *Pass, e *expression) {
 	for _, p := range e.properties {
 		if p.Status == render.Output {

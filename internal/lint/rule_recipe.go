@@ -59,7 +59,8 @@ func checkTypeKnown(pass *Pass, r *recipe) {
 	known := pass.ws.Types.Names()
 	similar := cmp.Or(diag.Closest(name, known), diag.Closest(path.Base(name), known))
 
-	if needsSchema := len(r.withExpressions()) > 0 || len(r.Outputs().Keys()) > 0; needsSchema || similar != "" {
+	needsSchema := len(r.withExpressions()) > 0 || len(r.Outputs().Keys()) > 0
+	if needsSchema || similar != "" {
 		d := pass.reportf(r.atType(),
 			"No manifest describes this type, so only the expressions themselves are checked.")
 		d.Suggestion = similar

@@ -86,13 +86,13 @@ func checkMayBeNull(pass *Pass, e *expression) {
 func adviseDefault(p *render.Property) string {
 	example := `"default"`
 
-	switch preset := p.Schema.Default; {
+	switch defaultValue := p.Schema.Default; {
 	case p.Schema.Kind.IsCollection(): // expressions have no literals for these
 		return "Give it a default in the type, or make it required."
-	case preset != nil && preset.Kind() == value.KindString:
-		example = diag.Quote(value.Format(preset))
-	case preset != nil:
-		example = value.Display(preset)
+	case defaultValue != nil && defaultValue.Kind() == value.KindString:
+		example = diag.Quote(value.Format(defaultValue))
+	case defaultValue != nil:
+		example = value.Display(defaultValue)
 	case p.Schema.Kind == value.KindBool:
 		example = "false"
 	case p.Schema.Kind == value.KindNumber:
@@ -122,7 +122,8 @@ func checkStringForms(pass *Pass, e *expression) {
 			candidates = append(slices.Clone(schema.Enum), schema.Default)
 		}
 
-		if schema.Kind.IsCollection() || schema.Kind == value.KindNumber && slices.ContainsFunc(candidates, isLarge) {
+		mayBeLargeNumber := schema.Kind == value.KindNumber && slices.ContainsFunc(candidates, isLarge)
+		if schema.Kind.IsCollection() || mayBeLargeNumber {
 			pass.report(e.at(o.branch.Span()), paramresolver.MangledWarning(e.Expression, o.branch, schema.Kind))
 			return
 		}

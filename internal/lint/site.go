@@ -85,12 +85,16 @@ func (t *template) atExcerpt(d *diag.Diagnostic) site {
 func (e *expression) at(span value.Span) site { return e.template.at(span.Shift(e.Offset)) }
 
 // suppressionPoints returns the positions above which a directive suppresses a finding: its own,
-// and the start of its string, its key and its recipe.
+// and the start of its string, its keys and its recipe.
 func (s site) suppressionPoints() []diag.Range {
 	points := []diag.Range{s.rng, s.key}
 
 	if s.template != nil {
 		points = append(points, s.template.node.Range)
+
+		for path := s.path; path != nil; path = path.Parent {
+			points = append(points, s.recipe.Parameters.At(path).Key)
+		}
 	}
 
 	if s.recipe != nil {

@@ -14,7 +14,7 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
-// This file words syntax errors. Most of them are habits from other languages, so tables of
+// This file formats syntax errors. Most of them are habits from other languages, so tables of
 // patterns select a message that says what to write instead.
 
 const (

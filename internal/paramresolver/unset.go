@@ -56,8 +56,8 @@ func (f fix) diagnostic(path *Path, problem string) *diag.Diagnostic {
 	return d
 }
 
-// fixRequired looks for a fix for an unset path that must have a value.
-func fixRequired(context value.Value, path *Path) (fix, bool) {
+// hintForRequired looks for a fix for an unset path that must have a value.
+func hintForRequired(context value.Value, path *Path) (fix, bool) {
 	end := findDeadEnd(context, path)
 	if end == nil {
 		return fix{}, false
@@ -72,9 +72,9 @@ func fixRequired(context value.Value, path *Path) (fix, bool) {
 	return f, ok
 }
 
-// fixOptional looks for a fix for an unset path that may be null on purpose, and so requires
-// stronger evidence than [fixRequired].
-func fixOptional(context value.Value, path *Path) (fix, bool) {
+// hintForOptional looks for a fix for an unset path that may be null on purpose, and so requires
+// stronger evidence than [hintForRequired].
+func hintForOptional(context value.Value, path *Path) (fix, bool) {
 	end := findDeadEnd(context, path)
 	if end == nil || end.explicit {
 		return fix{}, false

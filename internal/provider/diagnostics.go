@@ -19,8 +19,8 @@ import (
 // This file converts diagnostics to those of the framework. The path of a diagnostic starts with
 // the name of the argument that it is about.
 
-// maxDiagnostics is the most diagnostics in one response. The CLI rereads the configuration for
-// each, so thousands would take it minutes.
+// maxDiagnostics is the maximum number of diagnostics in one response. The CLI rereads the
+// configuration for each, so thousands would take it minutes.
 const maxDiagnostics = 100
 
 // argumentErrorf returns an error about a top-level argument.

@@ -255,7 +255,7 @@ func TestBuildPropertiesAndConnections(t *testing.T) {
 			name:       "unknown properties",
 			properties: unknown,
 			want: leaves{
-				"connections": value.Map{},
+				"connections": value.UnknownOf(value.KindAny),
 				"properties":  unknown,
 			},
 		},
@@ -444,5 +444,19 @@ func checkMalformed(t *testing.T, inputs recipecontext.Inputs, want string) {
 
 	if got := malformed[0].Describe(name); got != want {
 		t.Errorf("Describe() = %q, want %q", got, want)
+	}
+}
+
+func TestBuildInfersNothingFromUnknownProperties(t *testing.T) {
+	unknown := value.UnknownOf(value.KindAny)
+
+	for _, properties := range []value.Value{unknown, value.Map{"application": unknown, "connections": unknown}} {
+		context, _ := recipecontext.Build(recipecontext.Inputs{Properties: properties})
+
+		for _, path := range [][]string{{"application", "name"}, {"resource", "connections"}} {
+			if got := value.Lookup(context, path...); !value.IsUnknown(got) {
+				t.Errorf("with the properties %v, %v = %v, want an unknown value", properties, path, got)
+			}
+		}
 	}
 }

@@ -45,7 +45,9 @@ type Result struct {
 }
 
 // Errors returns the mistakes and the obstacles, sorted by position.
-func (r Result) Errors() diag.Diagnostics { return slices.Concat(r.Mistakes, r.Obstacles).Sorted() }
+func (r Result) Errors() diag.Diagnostics {
+	return slices.Concat(r.Mistakes, r.Obstacles).SortedUnique()
+}
 
 // Application renders the resources of all applications in the workspace. environment is the name,
 // symbol or ID of the environment, or "" to use the only one.
@@ -65,7 +67,8 @@ func Application(ws *workspace.Workspace, environment string) Result {
 			d.result.Calls = value.UnknownOf(value.KindAny)
 		}
 
-		if call := d.render(r); call != nil {
+		call := d.render(r)
+		if call != nil {
 			calls[decl.Symbol()] = call
 		}
 	}

@@ -259,15 +259,18 @@ func (a *Assignment) Label() string {
 func (s sample) label() string {
 	const other = "(other)"
 
-	switch {
-	case value.IsNull(s.value):
+	if value.IsNull(s.value) {
 		return "null"
-	case s.representative, s.value.Kind().IsCollection() && paramresolver.Truthy(s.value):
+	}
+
+	hasElements := s.value.Kind().IsCollection() && paramresolver.Truthy(s.value)
+	if s.representative || hasElements {
 		return other
 	}
 
 	text := value.Display(s.value)
-	if isAmbiguous := text == "" || text == "null" || text == other; isAmbiguous {
+	isAmbiguous := text == "" || text == "null" || text == other
+	if isAmbiguous {
 		return strconv.Quote(text)
 	}
 

@@ -25,7 +25,7 @@ func (d *deployment) moduleCall(r *resource, recipe *workspace.Recipe) value.Val
 
 	resolved := flatten(merged)
 	if !recipe.TakesContext() {
-		resolved = d.resolve(r, resolved)
+		resolved = d.resolve(r, resolved, source.Node{Value: merged})
 	}
 
 	return flatten(value.Map{
@@ -39,8 +39,9 @@ func (d *deployment) moduleCall(r *resource, recipe *workspace.Recipe) value.Val
 }
 
 // resolve is like [paramresolver.Resolver.Resolve], but also handles deferred values in the
-// parameters and in the context. It reports each error as a mistake of the resource.
-func (d *deployment) resolve(r *resource, parameters value.Value) value.Value {
+// parameters and in the context. It reports each error as a mistake of the resource, unless a
+// deployment may replace the parameter in written.
+func (d *deployment) resolve(r *resource, parameters value.Value, written source.Node) value.Value {
 	resolver := paramresolver.Resolver{Context: d.context(r)}
 
 	return value.Transform(parameters, func(path *value.Path, leaf value.Value) value.Value {
@@ -62,6 +63,11 @@ func (d *deployment) resolve(r *resource, parameters value.Value) value.Value {
 			}
 
 			result, diags := resolver.ResolveExpression(path, e)
+			if diags.HasErrors() && mayBeReplaced(written, path) {
+				results[i] = unresolved(e.Source, written.Value)
+				continue
+			}
+
 			for _, err := range diags.Errors() {
 				err.Cause, err.ResourceType, err.Range = ErrRecipeFails, r.decl.Type.Name, r.decl.Range()
 				d.mistake(err)
@@ -76,6 +82,11 @@ func (d *deployment) resolve(r *resource, parameters value.Value) value.Value {
 
 		return template.substitute(results)
 	})
+}
+
+// mayBeReplaced reports whether a deferred spread may replace the value at a path.
+func mayBeReplaced(root source.Node, path *value.Path) bool {
+	return path != nil && (root.At(path).Override != nil || mayBeReplaced(root, path.Parent))
 }
 
 // showResult decides how a result that is not wholly known appears. A property appears as the Bicep
@@ -114,7 +125,9 @@ func unresolvedNames(written, resolved value.Value) value.Value {
 	names := value.List{}
 	for _, name := range after.Keys() {
 		hasDeferredKey := before[name] == nil || value.Contains(before[name], value.IsOpen)
-		if hasDeferredKey || value.HasDeferred(after[name]) {
+		mayChange := mayBeReplaced(source.Node{Value: written}, value.PathOf(name))
+
+		if hasDeferredKey || mayChange || value.HasDeferred(after[name]) {
 			names = append(names, value.String(name))
 		}
 	}

@@ -22,7 +22,8 @@ func isID(s string) bool { return strings.HasPrefix(s, "/") }
 // segment returns v as a segment of an ID. Unless v is unknown or a string that is not empty, the
 // result is a gap that is shown with the given label.
 func segment(v value.Value, label string) value.Value {
-	if s, ok := v.(value.String); ok && s != "" || value.IsUnknown(v) {
+	s, _ := v.(value.String)
+	if s != "" || value.IsUnknown(v) {
 		return v
 	}
 

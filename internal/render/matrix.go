@@ -12,7 +12,7 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/workspace"
 )
 
-// maxRows is the most combinations that [Matrix] lists for one parameter.
+// maxRows is the maximum number of combinations that [Matrix] lists for one parameter.
 const maxRows = 100
 
 // Matrix returns what the parameters of recipes become. It maps each resource type to an object

@@ -149,7 +149,7 @@ func ValueEqualTo(schema *resourcetype.Schema, literal value.Value) value.Value 
 	}
 
 	for _, candidate := range candidates {
-		if paramresolver.Equals(candidate, literal) && schema.Match(candidate) == nil {
+		if paramresolver.LooseEqual(candidate, literal) && schema.Match(candidate) == nil {
 			return candidate
 		}
 	}

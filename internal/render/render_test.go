@@ -22,8 +22,8 @@ func TestApplication(t *testing.T) {
 		}
 
 		c.Check(t, "calls.json", calls)
-		c.Check(t, "mistakes", fixture.Lines(result.Mistakes.Sorted()...))
-		c.Check(t, "obstacles", fixture.Lines(result.Obstacles.Sorted()...))
+		c.Check(t, "mistakes", fixture.Lines(result.Mistakes.SortedUnique()...))
+		c.Check(t, "obstacles", fixture.Lines(result.Obstacles.SortedUnique()...))
 	})
 }
 

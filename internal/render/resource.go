@@ -149,10 +149,7 @@ func (r *resource) deployTime(path string) value.Value {
 
 // openObject returns an object that has whatever a deployment puts at a path of the resource.
 func (r *resource) openObject(path string) value.Object {
-	object := source.NewObject()
-	object.Spread(source.Node{Value: r.deployTime(path)})
-
-	return object
+	return eval.OpenObject(r.decl.Symbol() + "." + path)
 }
 
 // with returns an object with the given elements, and any other value unchanged.

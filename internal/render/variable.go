@@ -38,7 +38,7 @@ type Variable struct {
 // IsComparedWith reports whether one of the literals equals member.
 func (v *Variable) IsComparedWith(member value.Value) bool {
 	return slices.ContainsFunc(v.Literals, func(literal value.Value) bool {
-		return paramresolver.Equals(member, literal)
+		return paramresolver.LooseEqual(member, literal)
 	})
 }
 

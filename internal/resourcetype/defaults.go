@@ -46,11 +46,11 @@ func (s *Schema) ApplyDefaults(v value.Value, nulls NullMode) value.Value {
 		return v
 	}
 
-	if object, ok := v.(value.Object); ok && !object.Open() {
+	if object, ok := v.(value.Object); ok && !object.IsOpen() {
 		defaults := value.Map{}
 		for name := range s.Properties {
-			if preset := s.DefaultOf(name); preset != nil && nulls.omits(object.Get(name)) {
-				defaults[name] = preset
+			if defaultValue := s.DefaultOf(name); defaultValue != nil && nulls.omits(object.Get(name)) {
+				defaults[name] = defaultValue
 			}
 		}
 

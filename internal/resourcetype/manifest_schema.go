@@ -130,7 +130,8 @@ func (p *manifestParser) parseItems(s *Schema, items source.Node, path *value.Pa
 	}
 }
 
-// parseProperties moves a "required" list that is indented too far into fields.
+// parseProperties sets s.Properties. It also moves a "required" list that is indented too far into
+// fields.
 func (p *manifestParser) parseProperties(s *Schema, fields fieldSet, path *value.Path) {
 	if !fields["properties"].Exists() {
 		return
@@ -183,7 +184,8 @@ func (p *manifestParser) parseRequired(s *Schema, required source.Node, path *va
 		}
 
 		isMap := len(s.Properties) == 0 || s.Additional != nil
-		if isImplicit := isRoot && IsCommon(name); !isMap && !isImplicit {
+		isImplicit := isRoot && IsCommon(name)
+		if !isMap && !isImplicit {
 			d := p.errorf(item.Range, "%s is required, but is not declared.", diag.Quote(name)).Suggest(name, s.Names())
 			d.Severity, d.Cause = diag.Warning, ErrUndeclaredRequired
 		}
@@ -195,18 +197,19 @@ func (p *manifestParser) parseEnum(s *Schema, enum source.Node) {
 	s.Enum = p.parseValues(s, "enum", enum.Items())
 }
 
-func (p *manifestParser) parseDefault(s *Schema, preset source.Node) {
-	if !preset.Exists() || value.IsDeferred(preset.Value) {
+func (p *manifestParser) parseDefault(s *Schema, defaultValue source.Node) {
+	if !defaultValue.Exists() || value.IsDeferred(defaultValue.Value) {
 		return
 	}
 
-	s.Default = p.parseValues(s, "default", []source.Node{preset})[0]
+	s.Default = p.parseValues(s, "default", []source.Node{defaultValue})[0]
 
 	for _, violation := range s.Validate(s.Default, NullIsAbsent) {
 		if violation.IsRejected() {
 			subject := value.PathOf("default").Join(violation.Path).String()
 
-			d := p.errorf(preset.At(violation.Path).Range, "Radius rejects the type: %s", violation.Describe(subject))
+			d := p.errorf(defaultValue.At(violation.Path).Range,
+				"Radius rejects the type: %s", violation.Describe(subject))
 			d.Suggestion = violation.Suggestion
 		}
 	}

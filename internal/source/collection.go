@@ -28,23 +28,43 @@ type Entry struct {
 	// Label is shown to users in place of the key.
 	Label string
 	Node  Node
+
+	// Reason is the reason why the keys are deferred.
+	Reason error
+}
+
+// isSame reports whether two entries come from the same source code.
+func (e Entry) isSame(other Entry) bool {
+	return e.Label == other.Label && e.Node.Range == other.Node.Range
 }
 
 // NewObject returns an empty object.
 func NewObject() *Object { return &Object{Fields: map[string]Node{}} }
 
 // Spread copies the elements of an object into o, replacing those with the same key. Spreading a
-// deferred value makes o open. Any other value adds nothing.
+// deferred value or an open object makes o open, and sets the [Node.Override] of its earlier
+// elements. Any other value adds nothing.
 func (o *Object) Spread(n Node) {
-	if value.IsDeferred(n.Value) {
+	rest := n.Rest()
+	if deferred, ok := n.Value.(*value.Deferred); ok {
 		n.Key, n.Spread = cmp.Or(n.Key, n.Range), true
-		o.Rest = append(o.Rest, Entry{Label: "...", Node: n})
+		rest = []Entry{{Label: "...", Node: n, Reason: deferred.Reason}}
+	}
 
-		return
+	if len(rest) > 0 {
+		for key, element := range o.Fields {
+			element.Override = &value.Deferred{Reason: rest[0].Reason}
+			o.Fields[key] = element
+		}
 	}
 
 	maps.Insert(o.Fields, n.Fields())
-	o.Rest = append(o.Rest, n.Rest()...)
+
+	for _, entry := range rest {
+		if !slices.ContainsFunc(o.Rest, entry.isSame) {
+			o.Rest = append(o.Rest, entry)
+		}
+	}
 }
 
 // Kind implements [value.Value].
@@ -53,14 +73,22 @@ func (*Object) Kind() value.Kind { return value.KindObject }
 // Len implements [value.Collection].
 func (o *Object) Len() int { return len(o.Fields) }
 
-// Open implements [value.Collection].
-func (o *Object) Open() bool { return len(o.Rest) > 0 }
+// IsOpen implements [value.Collection].
+func (o *Object) IsOpen() bool { return len(o.Rest) > 0 }
 
 // Keys implements [value.Object].
 func (o *Object) Keys() []string { return slices.Sorted(maps.Keys(o.Fields)) }
 
-// Get implements [value.Object].
-func (o *Object) Get(key string) value.Value { return o.Fields[key].Value }
+// Get implements [value.Object]. Unlike [Node.Get], it returns the [Node.Override] of an element
+// that has one.
+func (o *Object) Get(key string) value.Value {
+	element := o.Fields[key]
+	if element.Override != nil {
+		return element.Override
+	}
+
+	return element.Value
+}
 
 // With implements [value.Object]. A replaced element keeps its position.
 func (o *Object) With(elements value.Map) value.Object {
@@ -89,8 +117,8 @@ func (*Array) Kind() value.Kind { return value.KindArray }
 // Len implements [value.Collection].
 func (a *Array) Len() int { return len(a.items) }
 
-// Open implements [value.Collection].
-func (a *Array) Open() bool { return a.open }
+// IsOpen implements [value.Collection].
+func (a *Array) IsOpen() bool { return a.open }
 
 // Index implements [value.Array].
 func (a *Array) Index(i int) value.Value { return a.items[i].Value }

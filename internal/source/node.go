@@ -28,23 +28,27 @@ type Node struct {
 	// expression of an array element.
 	Key diag.Range
 
-	// Origin tells how the value entered the file.
+	// Origin describes how the value entered the file.
 	Origin Origin
 
 	// Spread marks a deferred value in a collection that stands for any number of elements.
 	Spread bool
 
+	// Override is set for an element of an open object that a later spread may replace. Value is
+	// then what is written, and Override is what the element evaluates to.
+	Override *value.Deferred
+
 	// Literals holds the string literals inside the expressions that a deferred value stands for,
 	// such as both branches of a conditional. Any of them may end up in the value.
 	Literals []Node
 
-	// A string has at most one of the following. Without either, all of its bytes are attributed to
-	// Range.
+	// At most one of file and segments is set. Without either, all bytes of a string are attributed
+	// to Range.
 	file     *File     // the string is a verbatim copy of Range in this file
 	segments []segment // the string consists of parts of other strings
 }
 
-// Origin tells how a value entered a file.
+// Origin describes how a value entered a file.
 type Origin struct {
 	Parameter bool // as the value of a parameter, or as a literal in its default
 	Raw       bool // as a string literal that does not support interpolation

@@ -9,8 +9,8 @@ import (
 	"strings"
 )
 
-// ErrOpen is the reason of a deferred value that depends on the elements that a deployment adds to
-// an open collection.
+// ErrOpen is the reason for deferring a value that depends on the elements that a deployment adds
+// to an open collection.
 var ErrOpen = errors.New("open collection")
 
 // A Deferred is a value that only a deployment knows, such as the host name of a database that does
@@ -138,8 +138,9 @@ func (t Text) Slice(span Span) Text {
 	return slice
 }
 
-// Concat concatenates strings, any of which may be unknown or deferred. The result is unknown if a
-// part is. Deferred parts become the gaps of a partial string, whose reason joins their reasons.
+// Concat concatenates parts, each of which must be a string, unknown or deferred. The result is
+// unknown if a part is. Deferred parts become the gaps of a partial string, whose reason joins
+// their reasons.
 func Concat(parts ...Value) Value {
 	var (
 		text    strings.Builder

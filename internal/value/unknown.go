@@ -45,7 +45,7 @@ func IsKnown(v Value) bool { return !IsUnknown(v) && !IsDeferred(v) }
 // IsOpen reports whether v is a collection to which a deployment may add elements.
 func IsOpen(v Value) bool {
 	collection, ok := v.(Collection)
-	return ok && collection.Open()
+	return ok && collection.IsOpen()
 }
 
 // HasUnknown reports whether v is or contains an unknown value.

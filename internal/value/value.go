@@ -71,8 +71,8 @@ type Collection interface {
 	// Len returns the number of elements.
 	Len() int
 
-	// Open reports whether a deployment may add elements to those that the collection has now.
-	Open() bool
+	// IsOpen reports whether a deployment may add elements to those that the collection has now.
+	IsOpen() bool
 }
 
 // An Object is a collection of elements with string keys.
@@ -121,8 +121,8 @@ func (Map) Kind() Kind { return KindObject }
 // Len implements [Collection].
 func (m Map) Len() int { return len(m) }
 
-// Open implements [Collection].
-func (Map) Open() bool { return false }
+// IsOpen implements [Collection].
+func (Map) IsOpen() bool { return false }
 
 // Keys implements [Object].
 func (m Map) Keys() []string { return slices.Sorted(maps.Keys(m)) }
@@ -148,8 +148,8 @@ func (List) Kind() Kind { return KindArray }
 // Len implements [Collection].
 func (l List) Len() int { return len(l) }
 
-// Open implements [Collection].
-func (List) Open() bool { return false }
+// IsOpen implements [Collection].
+func (List) IsOpen() bool { return false }
 
 // Index implements [Array].
 func (l List) Index(i int) Value { return l[i] }

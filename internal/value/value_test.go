@@ -17,7 +17,7 @@ import (
 
 type openMap struct{ value.Map }
 
-func (openMap) Open() bool { return true }
+func (openMap) IsOpen() bool { return true }
 
 func TestLookup(t *testing.T) {
 	reason := errors.New("not deployed")

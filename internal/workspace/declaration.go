@@ -78,7 +78,7 @@ func (l *loader) loadBicep(files []*source.File) (others []*syntax.File) {
 
 		l.addBicep(file)
 
-		evaluator := l.NewEvaluator(file, l.Parameters, l.packReference)
+		evaluator := l.NewEvaluator(file, l.Parameters, packReference)
 		for _, resource := range syntax.DeclsOf[*syntax.Resource](file) {
 			l.loadResource(evaluator, resource)
 		}
@@ -209,7 +209,10 @@ func inferType(properties source.Node) string {
 		return ""
 	}
 
-	if recipes := properties.Get("recipes"); hasTypeKeys(recipes) || recipes.IsObject() && len(recipes.Keys()) == 0 {
+	recipes := properties.Get("recipes")
+	isEmptyObject := recipes.IsObject() && len(recipes.Keys()) == 0
+
+	if hasTypeKeys(recipes) || isEmptyObject {
 		return PackType
 	}
 

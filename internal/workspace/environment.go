@@ -68,6 +68,10 @@ func (e *Environment) Recipes() ([]*Recipe, diag.Diagnostics) {
 			merged.Environment = e
 			merged.Parameters = MergeParameters(recipe.PackParameters, override)
 
+			if rest, ok := e.deferredOverride(recipe.Type); ok {
+				merged.Parameters = MergeParameters(merged.Parameters, rest)
+			}
+
 			byType[key] = &merged
 			recipes = append(recipes, &merged)
 		}
@@ -76,6 +80,24 @@ func (e *Environment) Recipes() ([]*Recipe, diag.Diagnostics) {
 	slices.SortFunc(recipes, func(a, b *Recipe) int { return cmp.Compare(a.Type, b.Type) })
 
 	return recipes, append(diags, e.blockers...)
+}
+
+// deferredOverride returns the deferred value, if any, that may add the recipeParameters of a type
+// or replace those that are written.
+func (e *Environment) deferredOverride(resourceType string) (source.Node, bool) {
+	all := e.RecipeParameters()
+	if value.IsDeferred(all.Value) {
+		return all, true
+	}
+
+	written := all.Get(resourceType)
+	isFinal := written.Exists() && written.Override == nil
+
+	if rest := all.Rest(); len(rest) > 0 && !isFinal {
+		return all.WithValue(&value.Deferred{Source: "${recipeParameters}", Reason: rest[0].Reason}), true
+	}
+
+	return source.Node{}, false
 }
 
 func (l *loader) addEnvironment(decl Declaration) {
@@ -104,7 +126,7 @@ func (l *loader) linkPacks(e *Environment) {
 	}
 
 	if !list.IsArray() {
-		if !value.IsDeferred(list.Value) || l.packWithID(list.Value) != nil {
+		if !value.IsDeferred(list.Value) || packWithID(list.Value) != nil {
 			l.report(list.Errorf(ErrInvalidField, "recipePacks must be a list, such as [pack.id]."))
 		}
 
@@ -131,9 +153,9 @@ func (l *loader) resolvePack(item source.Node, file string) *Pack {
 		return l.findPack(nameOrID, file)
 	}
 
-	resource := l.packWithID(item.Value)
+	resource := packWithID(item.Value)
 
-	if whole := l.packWithID(item.Get("id").Value); whole != nil {
+	if whole := packWithID(item.Get("id").Value); whole != nil {
 		l.report(item.Errorf(ErrInvalidField, "A recipe pack is listed by its ID: write %s.id.", whole.Symbol()))
 		resource = whole
 	}
@@ -164,7 +186,8 @@ func (w *Workspace) EnvironmentNames() []string {
 func (w *Workspace) Select(selector string) (*Environment, *diag.Diagnostic) {
 	name := lastSegment(selector)
 
-	if isID := name != selector; name == "" || isID && len(w.Environments) == 0 {
+	isID := name != selector
+	if name == "" || isID && len(w.Environments) == 0 {
 		return &Environment{Packs: w.Packs}, nil
 	}
 

@@ -23,7 +23,7 @@ const (
 	formatBicep           // any Bicep file
 	formatJSON            // packs or environments in the JSON of the Radius API
 	formatManifest        // resource types
-	formatTemplate        // the ARM template that a Bicep file compiles to
+	formatARM             // the ARM template that a Bicep file compiles to
 )
 
 // classify groups files by format, sorted by name. It drops copies of an earlier file.
@@ -50,8 +50,8 @@ func classify(files []*source.File) map[format][]*source.File {
 // packKeys matches the keys of a pack or an environment in JSON, even if it is invalid.
 var packKeys = regexp.MustCompile(`(?s)"properties"\s*:.*"(?:recipes|recipePacks|recipeParameters)"\s*:`)
 
-// formatOf mostly goes by the contents, because the files that are passed to a function need not
-// have names.
+// formatOf returns the format of a file. It mostly goes by the contents, because the files that are
+// passed to a function need not have names.
 func formatOf(file *source.File) format {
 	text := strings.TrimSpace(file.Text)
 	isJSON := strings.HasPrefix(text, "{") || strings.HasPrefix(text, "[")
@@ -62,7 +62,7 @@ func formatOf(file *source.File) format {
 	case resourcetype.IsManifest(file):
 		return formatManifest
 	case isJSON && strings.Contains(text, "deploymentTemplate.json#"):
-		return formatTemplate
+		return formatARM
 	case isJSON && packKeys.MatchString(text):
 		return formatJSON
 	case syntax.StartsWithStatement(file):

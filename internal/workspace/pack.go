@@ -153,29 +153,35 @@ func (p *Pack) addRecipe(resourceType string, definition source.Node) {
 	})
 }
 
-// packReference returns the value of a reference to a pack, and nil for any other resource. Its ID
-// is deferred, but is recorded so that [loader.linkPacks] can recognize it.
-func (l *loader) packReference(resource *syntax.Resource) value.Value {
+// A packID is the reason for deferring the ID of a pack. It lets [loader.linkPacks] find the pack.
+type packID struct{ resource *syntax.Resource }
+
+func (id packID) Error() string { return "ID of the recipe pack " + id.resource.Symbol() }
+
+func (packID) Unwrap() error { return eval.ErrDeployTime }
+
+// packReference returns the value of a reference to a pack, and nil for any other resource.
+func packReference(resource *syntax.Resource) value.Value {
 	if intendedType(resource) != PackType {
 		return nil
 	}
 
 	id := eval.DeployTime(resource.Symbol() + ".id")
-	l.packIDs[id] = resource
+	id.Reason = packID{resource}
 
-	reference := source.NewObject()
-	reference.Spread(source.Node{Value: eval.DeployTime(resource.Symbol())})
-
-	return reference.With(value.Map{"id": id})
+	return eval.OpenObject(resource.Symbol()).With(value.Map{"id": id})
 }
 
 // packWithID returns the declaration of the pack whose ID v is, or nil.
-func (l *loader) packWithID(v value.Value) *syntax.Resource {
-	if id, ok := v.(*value.Deferred); ok {
-		return l.packIDs[id]
+func packWithID(v value.Value) *syntax.Resource {
+	deferred, ok := v.(*value.Deferred)
+	if !ok {
+		return nil
 	}
 
-	return nil
+	id, _ := deferred.Reason.(packID) //nolint:errorlint // A value that is derived from an ID is not that ID.
+
+	return id.resource
 }
 
 // findPack returns the pack with the given name or ID, or nil. It prefers one in the given file.

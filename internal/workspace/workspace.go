@@ -97,7 +97,6 @@ func Load(files []*source.File, options Options) (*Workspace, *diag.Diagnostic) 
 			overrides:  map[string][]source.Node{},
 		},
 		packsByName: map[packName]*Pack{},
-		packIDs:     map[*value.Deferred]*syntax.Resource{},
 		packNames:   map[*syntax.Resource]string{},
 		recipeTypes: map[string]bool{},
 	}
@@ -124,7 +123,7 @@ func Load(files []*source.File, options Options) (*Workspace, *diag.Diagnostic) 
 	}
 
 	if l.isEmpty() && len(byFormat[formatManifest]) == 0 {
-		if len(byFormat[formatTemplate]) > 0 {
+		if len(byFormat[formatARM]) > 0 {
 			return nil, diag.Newf("This is the output of bicep build. Pass the Bicep file itself.")
 		}
 
@@ -147,9 +146,8 @@ type loader struct {
 	*Workspace
 
 	packsByName map[packName]*Pack
-	packIDs     map[*value.Deferred]*syntax.Resource // the declaration behind each value of pack.id
-	packNames   map[*syntax.Resource]string          // the name of each declared or existing pack
-	recipeTypes map[string]bool                      // the types that have a recipe, in lower case
+	packNames   map[*syntax.Resource]string // the name of each declared or existing pack
+	recipeTypes map[string]bool             // the types that have a recipe, in lower case
 }
 
 func (l *loader) report(diags ...*diag.Diagnostic) { l.Diagnostics = append(l.Diagnostics, diags...) }

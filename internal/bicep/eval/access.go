@@ -44,11 +44,19 @@ func (s *scope) evalAccess(access *syntax.Access) (source.Node, error) {
 		return source.Node{}, err
 	}
 
-	if element := selectElement(base, key, access.FromEnd); element.Exists() {
+	element := selectElement(base, key, access.FromEnd)
+	deferred, isDeferred := element.Value.(*value.Deferred)
+
+	switch {
+	case !element.Exists():
+		return s.missingElement(access, base, name)
+	case element.Override != nil:
+		return source.Node{}, element.Override.Reason
+	case isDeferred && deferred.Source == "": // the access itself is the source code to show
+		return source.Node{}, deferred.Reason
+	default:
 		return element, nil
 	}
-
-	return s.missingElement(access, base, name)
 }
 
 // selectElement returns the element of base with the given key or index, or the zero node if base
@@ -60,7 +68,7 @@ func selectElement(base, key source.Node, fromEnd bool) source.Node {
 	}
 
 	index, err := toInt(key)
-	if err != nil || array.Open() {
+	if err != nil || array.IsOpen() {
 		return source.Node{}
 	}
 

@@ -10,44 +10,52 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
-// builtins holds the built-in functions that are evaluated. A call of any other function is
-// deferred. They are documented at
+// builtins holds the built-in functions that are evaluated, apart from fail and those that load
+// files. A call to any other is deferred. They are documented at
 // https://learn.microsoft.com/azure/azure-resource-manager/bicep/bicep-functions.
 var builtins = map[string]builtin{
-	"any":          {params: []param{anyValue}, impl: builtinAny},
-	"bool":         {params: []param{aString}, impl: builtinBool},
-	"concat":       {params: []param{anyValue}, variadic: true, impl: builtinConcat},
-	"contains":     {params: []param{aPartialContainer, aKnownValue}, impl: builtinContains},
-	"empty":        {params: []param{aPartialContainer}, impl: builtinEmpty},
-	"endsWith":     {params: []param{aPartialString, aString}, impl: builtinEndsWith},
-	"filter":       {params: []param{anArray, aLambda}, impl: builtinFilter},
-	"first":        {params: []param{aSequence}, impl: builtinFirst},
-	"format":       {params: []param{aTemplate, anyValue}, optional: 1, variadic: true, impl: builtinFormat},
-	"guid":         {params: []param{aString}, variadic: true, impl: builtinHash},
-	"int":          {params: []param{aKnownValue}, impl: builtinInt},
-	"items":        {params: []param{anObject}, impl: builtinItems},
-	"join":         {params: []param{anArray, anyValue}, impl: builtinJoin},
-	"json":         {params: []param{aTemplate}, impl: builtinJSON},
-	"last":         {params: []param{aSequence}, impl: builtinLast},
-	"length":       {params: []param{aContainer}, impl: builtinLength},
-	"map":          {params: []param{anArray, aLambda}, impl: builtinMap},
-	"max":          {params: []param{aKnownValue}, variadic: true, impl: builtinMax},
-	"min":          {params: []param{aKnownValue}, variadic: true, impl: builtinMin},
-	"range":        {params: []param{anInteger, anInteger}, impl: builtinRange},
-	"replace":      {params: []param{aTemplate, aString, anyValue}, edits: true, impl: builtinReplace},
-	"shallowMerge": {params: []param{anArray}, impl: builtinShallowMerge},
-	"skip":         {params: []param{aSequence, anInteger}, impl: builtinSkip},
-	"split":        {params: []param{aPartialString, aString}, impl: builtinSplit},
-	"startsWith":   {params: []param{aPartialString, aString}, impl: builtinStartsWith},
-	"string":       {params: []param{anyValue}, impl: builtinString},
-	"substring":    {params: []param{aString, anInteger, anInteger}, optional: 1, impl: builtinSubstring},
-	"take":         {params: []param{aSequence, anInteger}, impl: builtinTake},
-	"toLower":      {params: []param{aString}, impl: builtinToLower},
-	"toObject":     {params: []param{anArray, aLambda, aLambda}, optional: 1, impl: builtinToObject},
-	"toUpper":      {params: []param{aString}, impl: builtinToUpper},
-	"trim":         {params: []param{aTemplate}, edits: true, impl: builtinTrim},
-	"union":        {params: []param{anyValue}, variadic: true, impl: builtinUnion},
-	"uniqueString": {params: []param{aString}, variadic: true, impl: builtinHash},
+	"any":      {params: []param{anyParam}, impl: builtinAny},
+	"bool":     {params: []param{stringParam}, impl: builtinBool},
+	"concat":   {params: []param{anyParam}, variadic: true, impl: builtinConcat},
+	"contains": {params: []param{partialContainerParam, knownParam}, impl: builtinContains},
+	"empty":    {params: []param{partialContainerParam}, impl: builtinEmpty},
+	"endsWith": {params: []param{partialStringParam, stringParam}, impl: builtinEndsWith},
+	"filter":   {params: []param{arrayParam, lambdaParam}, impl: builtinFilter},
+	"first":    {params: []param{sequenceParam}, impl: builtinFirst},
+	"format": {
+		params: []param{expandedParam, anyParam}, optional: 1, variadic: true, impl: builtinFormat,
+	},
+	"guid":   {params: []param{stringParam}, variadic: true, impl: builtinHash},
+	"int":    {params: []param{knownParam}, impl: builtinInt},
+	"items":  {params: []param{objectParam}, impl: builtinItems},
+	"join":   {params: []param{arrayParam, anyParam}, impl: builtinJoin},
+	"json":   {params: []param{expandedParam}, impl: builtinJSON},
+	"last":   {params: []param{sequenceParam}, impl: builtinLast},
+	"length": {params: []param{containerParam}, impl: builtinLength},
+	"map":    {params: []param{arrayParam, lambdaParam}, impl: builtinMap},
+	"max":    {params: []param{knownParam}, variadic: true, impl: builtinMax},
+	"min":    {params: []param{knownParam}, variadic: true, impl: builtinMin},
+	"range":  {params: []param{intParam, intParam}, impl: builtinRange},
+	"replace": {
+		params: []param{expandedParam, stringParam, anyParam}, edits: true, impl: builtinReplace,
+	},
+	"shallowMerge": {params: []param{arrayParam}, impl: builtinShallowMerge},
+	"skip":         {params: []param{sequenceParam, intParam}, impl: builtinSkip},
+	"split":        {params: []param{partialStringParam, stringParam}, impl: builtinSplit},
+	"startsWith":   {params: []param{partialStringParam, stringParam}, impl: builtinStartsWith},
+	"string":       {params: []param{anyParam}, impl: builtinString},
+	"substring": {
+		params: []param{stringParam, intParam, intParam}, optional: 1, impl: builtinSubstring,
+	},
+	"take":    {params: []param{sequenceParam, intParam}, impl: builtinTake},
+	"toLower": {params: []param{stringParam}, impl: builtinToLower},
+	"toObject": {
+		params: []param{arrayParam, lambdaParam, lambdaParam}, optional: 1, impl: builtinToObject,
+	},
+	"toUpper":      {params: []param{stringParam}, impl: builtinToUpper},
+	"trim":         {params: []param{expandedParam}, edits: true, impl: builtinTrim},
+	"union":        {params: []param{anyParam}, variadic: true, impl: builtinUnion},
+	"uniqueString": {params: []param{stringParam}, variadic: true, impl: builtinHash},
 }
 
 // A builtin is a built-in function. The evaluator checks each call against the signature, and
@@ -78,45 +86,45 @@ func (b builtin) param(i int) param { return b.params[min(i, len(b.params)-1)] }
 // A param is a parameter of a built-in function.
 type param struct {
 	kinds []value.Kind // the accepted kinds, or nil for all
-	use   use
+	mode  argMode
 }
 
-// A use is what a function does with an argument.
-type use int
+// An argMode is what a function does with an argument.
+type argMode int
 
 const (
-	inspected       use = iota // it examines the argument, which must be known
-	inspectedInPart            // it examines the argument, which may also be a partial string
-	expanded                   // it copies most of a known string to the result, which is not an Inspection
-	copied                     // it copies the argument to the result, so the argument may be deferred
-	called                     // the argument is a lambda
+	inspected       argMode = iota // it examines the argument, which must be known
+	inspectedInPart                // it examines the argument, which may also be a partial string
+	expanded                       // it copies most of a known string to the result, which is not an Inspection
+	copied                         // it copies the argument to the result, so the argument may be deferred
+	called                         // the argument is a lambda
 )
 
 var (
 	stringKind     = []value.Kind{value.KindString}
 	containerKinds = []value.Kind{value.KindString, value.KindArray, value.KindObject, value.KindNull}
 
-	aKnownValue       = param{}
-	aString           = param{kinds: stringKind}
-	anInteger         = param{kinds: []value.Kind{value.KindNumber}}
-	anArray           = param{kinds: []value.Kind{value.KindArray}}
-	anObject          = param{kinds: []value.Kind{value.KindObject}}
-	aSequence         = param{kinds: []value.Kind{value.KindString, value.KindArray}}
-	aContainer        = param{kinds: containerKinds}
-	aPartialString    = param{kinds: stringKind, use: inspectedInPart}
-	aPartialContainer = param{kinds: containerKinds, use: inspectedInPart}
-	aTemplate         = param{kinds: stringKind, use: expanded}
-	anyValue          = param{use: copied}
-	aLambda           = param{use: called}
+	knownParam            = param{}
+	stringParam           = param{kinds: stringKind}
+	intParam              = param{kinds: []value.Kind{value.KindNumber}}
+	arrayParam            = param{kinds: []value.Kind{value.KindArray}}
+	objectParam           = param{kinds: []value.Kind{value.KindObject}}
+	sequenceParam         = param{kinds: []value.Kind{value.KindString, value.KindArray}}
+	containerParam        = param{kinds: containerKinds}
+	partialStringParam    = param{kinds: stringKind, mode: inspectedInPart}
+	partialContainerParam = param{kinds: containerKinds, mode: inspectedInPart}
+	expandedParam         = param{kinds: stringKind, mode: expanded}
+	anyParam              = param{mode: copied}
+	lambdaParam           = param{mode: called}
 )
 
 // check returns the reason for deferring a call that passes n for p, or nil.
 func (p param) check(n source.Node) error {
-	if p.use == copied {
+	if p.mode == copied {
 		return nil
 	}
 
-	if p.use == inspectedInPart && hasKnownText(n) {
+	if p.mode == inspectedInPart && hasKnownText(n) {
 		return nil
 	}
 

@@ -83,7 +83,8 @@ func builtinEndsWith(args []argument) (source.Node, error) {
 func matchAffix(args []argument, known string, has func(s, affix string) bool) (source.Node, error) {
 	known, affix := strings.ToLower(known), strings.ToLower(args[1].string())
 
-	if reachesIntoGap := len(affix) > len(known) && has(affix, known); reachesIntoGap {
+	reachesIntoGap := len(affix) > len(known) && has(affix, known)
+	if reachesIntoGap {
 		return boolOf(false), requireKnown(args[0].Node)
 	}
 
@@ -133,7 +134,8 @@ func split(arg argument, separator string) ([]source.Node, error) {
 		return nil, ErrUnsupported
 	}
 
-	if splitsID := separator == "/" && text.HasKnownSlashes(); len(text.Gaps) > 0 && !splitsID {
+	splitsID := separator == "/" && text.HasKnownSlashes()
+	if len(text.Gaps) > 0 && !splitsID {
 		return nil, text.Reason
 	}
 

@@ -137,7 +137,7 @@ func (s *scope) callBuiltin(call *syntax.Call, function builtin) (source.Node, e
 
 // evalArgument evaluates an argument, and checks it against its parameter.
 func (s *scope) evalArgument(call *syntax.Call, expr syntax.Expr, p param) (argument, error) {
-	if p.use == called {
+	if p.mode == called {
 		lambda, ok := expr.(*syntax.Lambda)
 		if !ok {
 			return argument{}, ErrUnsupported
@@ -148,7 +148,7 @@ func (s *scope) evalArgument(call *syntax.Call, expr syntax.Expr, p param) (argu
 
 	arg := argument{Node: s.value(expr)}
 
-	if p.use == inspected || p.use == inspectedInPart {
+	if p.mode == inspected || p.mode == inspectedInPart {
 		if err := s.inspect(call, expr, arg.Node); err != nil {
 			return arg, err
 		}

@@ -60,6 +60,14 @@ func DeployTime(code string) *value.Deferred {
 	return &value.Deferred{Source: "${" + code + "}", Reason: ErrDeployTime}
 }
 
+// OpenObject is like [DeployTime] for an object, to which the caller can add what it knows.
+func OpenObject(code string) value.Object {
+	object := source.NewObject()
+	object.Spread(nodeOf(DeployTime(code)))
+
+	return object
+}
+
 // Diagnostic returns the first diagnostic among the reasons why v itself is deferred, or nil. The
 // caller must not modify it.
 func Diagnostic(v value.Value) *diag.Diagnostic {

@@ -25,7 +25,7 @@ var deferredTests = []exprTest{
 	},
 	{"optional", "null"},
 	{"notOptional", `"${notOptional}"`},
-	{"spreadLater", `[{"...": "${notOptional}", "a": 1, "b": 2}, [1, "${...notOptional}"]]`},
+	{"spreadLater", `[{"...": "${notOptional}", "a": "", "b": 2}, [1, "${...notOptional}"]]`},
 	{"spreadLater[0].b", "2"},
 	{"spreadLater[0].c", `"${spreadLater[0].c}"`},
 	{"empty(spreadLater[0])", `"${empty(spreadLater[0])}"`},

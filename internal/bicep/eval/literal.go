@@ -80,8 +80,8 @@ func (s *scope) element(key syntax.Node, expr syntax.Expr) source.Node {
 	n := s.value(expr)
 	n.Key = key.Range()
 
-	// A string stays where it is written, because findings point into it. Anything else is wrong,
-	// if at all, where it is used.
+	// A string stays where it is written, because findings point into it. Other values are reported
+	// at the point of use.
 	if _, isString := value.TextOf(n.Value); !isString {
 		n.Range = expr.Range()
 	}
@@ -171,7 +171,7 @@ func (s *scope) evalObject(literal *syntax.Object) (source.Node, error) {
 				n = n.WithValue(key)
 			}
 
-			object.Rest = append(object.Rest, source.Entry{Label: key.Source, Node: n})
+			object.Rest = append(object.Rest, source.Entry{Label: key.Source, Node: n, Reason: key.Reason})
 
 		default:
 			return source.Node{}, errUnknown

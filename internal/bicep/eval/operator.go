@@ -98,7 +98,8 @@ func (s *scope) evalLogical(binary *syntax.Binary) (source.Node, error) {
 		return source.Node{}, err
 	}
 
-	if shortCircuits := bool(left) == (binary.Operator == syntax.Or); shortCircuits {
+	shortCircuits := bool(left) == (binary.Operator == syntax.Or)
+	if shortCircuits {
 		return nodeOf(left), nil
 	}
 
