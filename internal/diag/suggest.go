@@ -107,9 +107,18 @@ func isTypo(a, b string) bool {
 	return insideWord && (missingLetter || soundAlike.Replace(a) == soundAlike.Replace(b))
 }
 
+// maxCompared is the length of the longest name whose spelling is compared, which takes quadratic
+// time.
+const maxCompared = 256
+
 // distance returns the optimal string alignment distance: the number of insertions, deletions,
-// substitutions and transpositions between two strings.
+// substitutions and transpositions between two strings. For a very long one, it returns an upper
+// bound.
 func distance(from, to string) int {
+	if longest := max(len(from), len(to)); longest > maxCompared {
+		return longest
+	}
+
 	a, b := []rune(from), []rune(to)
 
 	// Three rows of the matrix suffice, since a transposition looks back by two.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/eval"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/workspace"
 )
@@ -27,12 +28,26 @@ func init() {
 			Run:    checkLostInterpolations,
 		},
 		&Rule{
+			ID:       "failing-call",
+			Severity: diag.Error,
+			Doc: "A Bicep function or operator fails for its operands, such as `substring` past the end of a string " +
+				"or a division by zero. The file compiles, but its deployment fails.",
+			Causes: []error{eval.ErrFailingCall},
+		},
+		&Rule{
 			ID:       "not-evaluated",
 			Severity: diag.Warning,
 			Doc: "A recipe or an expression is not checked, because it depends on a Bicep parameter " +
 				"without a value, a file that was not passed, or a function that is not evaluated.",
 			Causes: []error{eval.ErrSkipped},
 			Run:    checkBlockedExpressions,
+		},
+		&Rule{
+			ID:       "too-complex",
+			Severity: diag.Error,
+			Doc: "A file takes far more steps, nesting or memory than its size accounts for, so it is not checked. " +
+				"The limit keeps an untrusted file from exhausting the machine.",
+			Causes: []error{source.ErrTooComplex},
 		},
 	)
 }

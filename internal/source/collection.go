@@ -45,6 +45,13 @@ func NewObject() *Object { return &Object{Fields: map[string]Node{}} }
 // deferred value or an open object makes o open, and sets the [Node.Override] of its earlier
 // elements. Any other value adds nothing.
 func (o *Object) Spread(n Node) {
+	o.SpreadRest(n)
+	maps.Insert(o.Fields, n.Fields())
+}
+
+// SpreadRest is like [Object.Spread], but leaves it to the caller to add the elements whose keys
+// are known.
+func (o *Object) SpreadRest(n Node) {
 	rest := n.Rest()
 	if deferred, ok := n.Value.(*value.Deferred); ok {
 		n.Key, n.Spread = cmp.Or(n.Key, n.Range), true
@@ -57,8 +64,6 @@ func (o *Object) Spread(n Node) {
 			o.Fields[key] = element
 		}
 	}
-
-	maps.Insert(o.Fields, n.Fields())
 
 	for _, entry := range rest {
 		if !slices.ContainsFunc(o.Rest, entry.isSame) {
@@ -75,6 +80,15 @@ func (o *Object) Len() int { return len(o.Fields) }
 
 // IsOpen implements [value.Collection].
 func (o *Object) IsOpen() bool { return len(o.Rest) > 0 }
+
+// OpenReason returns the reason why o is open, or nil. See [value.OpenReason].
+func (o *Object) OpenReason() error {
+	if !o.IsOpen() {
+		return nil
+	}
+
+	return o.Rest[0].Reason
+}
 
 // Keys implements [value.Object].
 func (o *Object) Keys() []string { return slices.Sorted(maps.Keys(o.Fields)) }
@@ -102,13 +116,13 @@ func (o *Object) With(elements value.Map) value.Object {
 
 // An Array is a [value.Array] that keeps the positions of its elements.
 type Array struct {
-	items []Node
-	open  bool
+	items  []Node
+	spread int // the index of the first [Node.Spread], or -1
 }
 
 // NewArray returns an array of the given elements. It is open if one of them is a [Node.Spread].
 func NewArray(items []Node) *Array {
-	return &Array{items: items, open: slices.ContainsFunc(items, func(n Node) bool { return n.Spread })}
+	return &Array{items: items, spread: slices.IndexFunc(items, func(n Node) bool { return n.Spread })}
 }
 
 // Kind implements [value.Value].
@@ -118,7 +132,16 @@ func (*Array) Kind() value.Kind { return value.KindArray }
 func (a *Array) Len() int { return len(a.items) }
 
 // IsOpen implements [value.Collection].
-func (a *Array) IsOpen() bool { return a.open }
+func (a *Array) IsOpen() bool { return a.spread >= 0 }
+
+// OpenReason returns the reason why a is open, or nil. See [value.OpenReason].
+func (a *Array) OpenReason() error {
+	if !a.IsOpen() {
+		return nil
+	}
+
+	return value.FirstReason(a.Index(a.spread))
+}
 
 // Index implements [value.Array].
 func (a *Array) Index(i int) value.Value { return a.items[i].Value }

@@ -22,6 +22,10 @@ import (
 // ErrSyntax is the cause of a diagnostic about a file that is not valid in its language.
 var ErrSyntax = errors.New("syntax error")
 
+// ErrTooComplex is the cause of a diagnostic about a file that takes far more work than its size
+// accounts for.
+var ErrTooComplex = errors.New("too complex")
+
 // A File is a decoded source file. It is immutable.
 type File struct {
 	// Name is the file name as the user gave it, with forward slashes.

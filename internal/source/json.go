@@ -4,6 +4,7 @@
 package source
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -33,7 +34,12 @@ func ParseJSON(document Node) (Node, *diag.Diagnostic) {
 	p := &jsonParser{document: document, text: text, decoder: json.NewDecoder(strings.NewReader(text))}
 	p.decoder.UseNumber()
 
-	return p.parseValue(), nil
+	root := p.parseValue()
+	if p.err != nil {
+		return Node{}, p.err
+	}
+
+	return root, nil
 }
 
 // A jsonParser builds nodes from the tokens of a valid JSON document.
@@ -41,6 +47,7 @@ type jsonParser struct {
 	document Node
 	text     string
 	decoder  *json.Decoder
+	err      *diag.Diagnostic // for the first number that is out of range
 }
 
 // next returns the next token and its span.
@@ -82,7 +89,12 @@ func (p *jsonParser) parseValue() Node {
 		return p.closeCollection(NewArray(items), span.Start)
 	}
 
-	return Node{Value: value.From(token), Range: p.document.RangeOf(span)}
+	n := Node{Value: value.From(token), Range: p.document.RangeOf(span)}
+	if _, isNumber := token.(json.Number); isNumber && n.Value.Kind() != value.KindNumber {
+		p.err = cmp.Or(p.err, n.Errorf(ErrSyntax, "This number is out of range. Write it as a string."))
+	}
+
+	return n
 }
 
 // closeCollection consumes the closing bracket of the collection that opened at start.

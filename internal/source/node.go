@@ -31,7 +31,8 @@ type Node struct {
 	// Origin describes how the value entered the file.
 	Origin Origin
 
-	// Spread marks a deferred value in a collection that stands for any number of elements.
+	// Spread marks a deferred value in a collection that stands for any number of elements. In an
+	// array, it also marks an element with deferred parts that may be removed as a duplicate.
 	Spread bool
 
 	// Override is set for an element of an open object that a later spread may replace. Value is

@@ -4,6 +4,7 @@
 package value
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strings"
@@ -37,6 +38,64 @@ type Deferred struct {
 
 // Kind implements [Value].
 func (d *Deferred) Kind() Kind { return d.Type }
+
+// OpenReason returns the reason why v is an open collection, or nil if it is not one. The reason is
+// [ErrOpen], unless the collection has an OpenReason method that returns a more specific one.
+func OpenReason(v Value) error {
+	if !IsOpen(v) {
+		return nil
+	}
+
+	if explained, ok := v.(interface{ OpenReason() error }); ok {
+		return cmp.Or(explained.OpenReason(), ErrOpen)
+	}
+
+	return ErrOpen
+}
+
+// FirstReason returns the reason of the first deferred value or open collection in root, or nil.
+func FirstReason(root Value) error {
+	for _, v := range Walk(root) {
+		if deferred, ok := v.(*Deferred); ok {
+			return deferred.Reason
+		}
+
+		if IsOpen(v) {
+			return OpenReason(v)
+		}
+	}
+
+	return nil
+}
+
+// JoinReasons is like [errors.Join], but the result is flat and has each reason once. Otherwise it
+// would double whenever a value is combined with itself. The reasons must be comparable.
+func JoinReasons(reasons ...error) error {
+	var distinct []error
+
+	seen := map[error]bool{}
+
+	for _, joined := range reasons {
+		for _, reason := range Reasons(joined) {
+			if !seen[reason] {
+				seen[reason] = true
+				distinct = append(distinct, reason)
+			}
+		}
+	}
+
+	return errors.Join(distinct...)
+}
+
+// Reasons returns the reasons that [JoinReasons] has joined, or else only the given one. The caller
+// must not modify the result.
+func Reasons(reason error) []error {
+	if joined, ok := reason.(interface{ Unwrap() []error }); ok {
+		return joined.Unwrap()
+	}
+
+	return []error{reason}
+}
 
 // A Gap is a deferred part of a partial string.
 type Gap struct {
@@ -172,5 +231,5 @@ func Concat(parts ...Value) Value {
 		}
 	}
 
-	return Text{Source: text.String(), Gaps: gaps, Reason: errors.Join(reasons...)}.Value()
+	return Text{Source: text.String(), Gaps: gaps, Reason: JoinReasons(reasons...)}.Value()
 }

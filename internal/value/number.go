@@ -13,6 +13,10 @@ import (
 // Precision is the mantissa size of a Terraform number, in bits.
 const Precision = 512
 
+// maxMagnitude limits the length and the binary exponent of a parsed number. It is far beyond the
+// 64-bit floats that Radius has. Printing a number such as 1e99999999 would take minutes.
+const maxMagnitude = 4096
+
 // A Number is an arbitrary-precision number.
 type Number struct {
 	float *big.Float
@@ -47,16 +51,21 @@ func Float(f float64) Number {
 func IntLiteral(i *big.Int) Number { return Number{float: newFloat().SetInt(i), digits: i.String()} }
 
 // ParseNumber parses a decimal number with an optional sign, fraction and exponent, and reports
-// whether s is one.
+// whether s is one of reasonable magnitude.
 func ParseNumber(s string) (Number, bool) {
 	// Package big would also accept "1p3", "0x1" and "Inf".
-	if strings.Trim(s, "0123456789+-.eE") != "" {
+	if strings.Trim(s, "0123456789+-.eE") != "" || len(s) > maxMagnitude {
 		return Number{}, false
 	}
 
 	f, _, err := newFloat().Parse(s, 10)
+	if err != nil || f.IsInf() {
+		return Number{}, false
+	}
 
-	return Number{float: f}, err == nil && !f.IsInf()
+	exponent := f.MantExp(nil)
+
+	return Number{float: f}, max(exponent, -exponent) <= maxMagnitude
 }
 
 func newFloat() *big.Float { return new(big.Float).SetPrec(Precision) }

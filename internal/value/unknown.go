@@ -3,6 +3,8 @@
 
 package value
 
+import "cmp"
+
 // An Unknown is a value that Terraform will know at apply. It may turn out to be null.
 type Unknown interface {
 	Value
@@ -67,11 +69,5 @@ func Derive(kind Kind, operands ...Value) Value {
 		return UnknownOf(kind)
 	}
 
-	for _, v := range Walk(List(operands)) {
-		if deferred, ok := v.(*Deferred); ok {
-			return &Deferred{Type: kind, Reason: deferred.Reason}
-		}
-	}
-
-	return &Deferred{Type: kind, Reason: ErrOpen}
+	return &Deferred{Type: kind, Reason: cmp.Or(FirstReason(List(operands)), ErrOpen)}
 }

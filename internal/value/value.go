@@ -207,7 +207,7 @@ func Equal(a, b Value) bool {
 
 	case Object:
 		b, ok := b.(Object)
-		return ok && maps.EqualFunc(MapOf(a), MapOf(b), Equal)
+		return ok && a.Len() == b.Len() && maps.EqualFunc(MapOf(a), MapOf(b), Equal)
 
 	case Array:
 		b, ok := b.(Array)

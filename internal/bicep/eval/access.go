@@ -18,6 +18,10 @@ func (s *scope) evalAccess(access *syntax.Access) (source.Node, error) {
 		return source.Node{}, err
 	}
 
+	if key.Value.Kind().IsCollection() {
+		return source.Node{}, ErrUnsupported
+	}
+
 	name := value.Format(key.Value)
 
 	switch decl := s.lookup(access.Base).(type) {
@@ -42,6 +46,13 @@ func (s *scope) evalAccess(access *syntax.Access) (source.Node, error) {
 	base, err := s.eval(access.Base)
 	if err != nil {
 		return source.Node{}, err
+	}
+
+	// Without an exact match, every key is compared.
+	if base.IsObject() && !base.Get(name).Exists() {
+		if err := s.budget.spend(access, length(base)*readCost); err != nil {
+			return source.Node{}, err
+		}
 	}
 
 	element := selectElement(base, key, access.FromEnd)
@@ -86,9 +97,9 @@ func property(object source.Node, name string) source.Node {
 		return element
 	}
 
-	for key, element := range object.Fields() {
+	for _, key := range object.Keys() {
 		if strings.EqualFold(key, name) {
-			return element
+			return object.Get(key)
 		}
 	}
 
@@ -110,7 +121,12 @@ func (s *scope) missingElement(access *syntax.Access, base source.Node, name str
 		return source.Node{}, ErrDeployTime
 
 	default:
+		if err := s.at(access).search(name, base.Keys()); err != nil {
+			return source.Node{}, err
+		}
+
 		err := s.errorf(ErrUndeclared, access.Key, "This value has no element %s.", diag.Quote(name))
+
 		return source.Node{}, err.Suggest(name, base.Keys())
 	}
 }

@@ -14,48 +14,70 @@ import (
 // files. A call to any other is deferred. They are documented at
 // https://learn.microsoft.com/azure/azure-resource-manager/bicep/bicep-functions.
 var builtins = map[string]builtin{
-	"any":      {params: []param{anyParam}, impl: builtinAny},
-	"bool":     {params: []param{stringParam}, impl: builtinBool},
-	"concat":   {params: []param{anyParam}, variadic: true, impl: builtinConcat},
-	"contains": {params: []param{partialContainerParam, knownParam}, impl: builtinContains},
-	"empty":    {params: []param{partialContainerParam}, impl: builtinEmpty},
-	"endsWith": {params: []param{partialStringParam, stringParam}, impl: builtinEndsWith},
-	"filter":   {params: []param{arrayParam, lambdaParam}, impl: builtinFilter},
+	"any":    {params: []param{anyParam}, impl: builtinAny},
+	"array":  {params: []param{anyParam}, returns: value.KindArray, impl: builtinArray},
+	"base64": {params: []param{stringParam}, returns: value.KindString, impl: builtinBase64},
+	"bool":   {params: []param{knownParam}, returns: value.KindBool, impl: builtinBool},
+	"concat": {params: []param{anyParam}, variadic: true, impl: builtinConcat},
+	"contains": {
+		params: []param{partialContainerParam, knownParam}, returns: value.KindBool, impl: builtinContains,
+	},
+	"empty":    {params: []param{partialContainerParam}, returns: value.KindBool, impl: builtinEmpty},
+	"endsWith": {params: []param{partialStringParam, stringParam}, returns: value.KindBool, impl: builtinEndsWith},
+	"filter":   {params: []param{arrayParam, lambdaParam}, returns: value.KindArray, impl: builtinFilter},
 	"first":    {params: []param{sequenceParam}, impl: builtinFirst},
+	"flatten":  {params: []param{arrayParam}, returns: value.KindArray, impl: builtinFlatten},
 	"format": {
-		params: []param{expandedParam, anyParam}, optional: 1, variadic: true, impl: builtinFormat,
+		params: []param{expandedParam, anyParam}, optional: 1, variadic: true,
+		returns: value.KindString, impl: builtinFormat,
 	},
-	"guid":   {params: []param{stringParam}, variadic: true, impl: builtinHash},
-	"int":    {params: []param{knownParam}, impl: builtinInt},
-	"items":  {params: []param{objectParam}, impl: builtinItems},
-	"join":   {params: []param{arrayParam, anyParam}, impl: builtinJoin},
-	"json":   {params: []param{expandedParam}, impl: builtinJSON},
-	"last":   {params: []param{sequenceParam}, impl: builtinLast},
-	"length": {params: []param{containerParam}, impl: builtinLength},
-	"map":    {params: []param{arrayParam, lambdaParam}, impl: builtinMap},
-	"max":    {params: []param{knownParam}, variadic: true, impl: builtinMax},
-	"min":    {params: []param{knownParam}, variadic: true, impl: builtinMin},
-	"range":  {params: []param{intParam, intParam}, impl: builtinRange},
+	"guid":         {params: []param{stringParam}, variadic: true, returns: value.KindString, impl: builtinHash},
+	"indexOf":      {params: []param{sequenceParam, knownParam}, returns: value.KindNumber, impl: builtinIndexOf},
+	"int":          {params: []param{knownParam}, returns: value.KindNumber, impl: builtinInt},
+	"intersection": {params: []param{knownParam}, variadic: true, impl: builtinIntersection},
+	"items":        {params: []param{objectParam}, returns: value.KindArray, impl: builtinItems},
+	"join":         {params: []param{arrayParam, anyParam}, returns: value.KindString, impl: builtinJoin},
+	"json":         {params: []param{expandedParam}, impl: builtinJSON},
+	"last":         {params: []param{sequenceParam}, impl: builtinLast},
+	"lastIndexOf":  {params: []param{sequenceParam, knownParam}, returns: value.KindNumber, impl: builtinLastIndexOf},
+	"length":       {params: []param{containerParam}, returns: value.KindNumber, impl: builtinLength},
+	"map":          {params: []param{arrayParam, lambdaParam}, returns: value.KindArray, impl: builtinMap},
+	"mapValues":    {params: []param{objectParam, lambdaParam}, returns: value.KindObject, impl: builtinMapValues},
+	"max":          {params: []param{knownParam}, variadic: true, returns: value.KindNumber, impl: builtinMax},
+	"min":          {params: []param{knownParam}, variadic: true, returns: value.KindNumber, impl: builtinMin},
+	"objectKeys":   {params: []param{objectParam}, returns: value.KindArray, impl: builtinObjectKeys},
+	"padLeft": {
+		params: []param{knownParam, intParam, stringParam}, optional: 1,
+		returns: value.KindString, impl: builtinPadLeft,
+	},
+	"range":  {params: []param{intParam, intParam}, returns: value.KindArray, impl: builtinRange},
+	"reduce": {params: []param{arrayParam, anyParam, lambdaParam}, impl: builtinReduce},
 	"replace": {
-		params: []param{expandedParam, stringParam, anyParam}, edits: true, impl: builtinReplace,
+		params: []param{expandedParam, stringParam, anyParam}, edits: true,
+		returns: value.KindString, impl: builtinReplace,
 	},
-	"shallowMerge": {params: []param{arrayParam}, impl: builtinShallowMerge},
+	"shallowMerge": {params: []param{arrayParam}, returns: value.KindObject, impl: builtinShallowMerge},
 	"skip":         {params: []param{sequenceParam, intParam}, impl: builtinSkip},
-	"split":        {params: []param{partialStringParam, stringParam}, impl: builtinSplit},
-	"startsWith":   {params: []param{partialStringParam, stringParam}, impl: builtinStartsWith},
-	"string":       {params: []param{anyParam}, impl: builtinString},
+	"sort":         {params: []param{arrayParam, lambdaParam}, returns: value.KindArray, impl: builtinSort},
+	"split":        {params: []param{partialStringParam, stringParam}, returns: value.KindArray, impl: builtinSplit},
+	"startsWith": {
+		params: []param{partialStringParam, stringParam}, returns: value.KindBool, impl: builtinStartsWith,
+	},
+	"string": {params: []param{anyParam}, returns: value.KindString, impl: builtinString},
 	"substring": {
-		params: []param{stringParam, intParam, intParam}, optional: 1, impl: builtinSubstring,
+		params: []param{stringParam, intParam, intParam}, optional: 1,
+		returns: value.KindString, impl: builtinSubstring,
 	},
 	"take":    {params: []param{sequenceParam, intParam}, impl: builtinTake},
-	"toLower": {params: []param{stringParam}, impl: builtinToLower},
+	"toLower": {params: []param{stringParam}, returns: value.KindString, impl: builtinToLower},
 	"toObject": {
-		params: []param{arrayParam, lambdaParam, lambdaParam}, optional: 1, impl: builtinToObject,
+		params: []param{arrayParam, lambdaParam, lambdaParam}, optional: 1,
+		returns: value.KindObject, impl: builtinToObject,
 	},
-	"toUpper":      {params: []param{stringParam}, impl: builtinToUpper},
-	"trim":         {params: []param{expandedParam}, edits: true, impl: builtinTrim},
+	"toUpper":      {params: []param{stringParam}, returns: value.KindString, impl: builtinToUpper},
+	"trim":         {params: []param{expandedParam}, edits: true, returns: value.KindString, impl: builtinTrim},
 	"union":        {params: []param{anyParam}, variadic: true, impl: builtinUnion},
-	"uniqueString": {params: []param{stringParam}, variadic: true, impl: builtinHash},
+	"uniqueString": {params: []param{stringParam}, variadic: true, returns: value.KindString, impl: builtinHash},
 }
 
 // A builtin is a built-in function. The evaluator checks each call against the signature, and
@@ -65,6 +87,9 @@ type builtin struct {
 	optional int  // how many of the last parameters may be omitted
 	variadic bool // whether the last parameter may be repeated
 
+	// returns is the kind of every result, or [value.KindAny] if it depends on the arguments.
+	returns value.Kind
+
 	// edits marks a function that changes a part of its first argument. A call that changes nothing
 	// must have been meant for other contents, and counts as an [Inspection].
 	edits bool
@@ -72,7 +97,10 @@ type builtin struct {
 	// impl computes the result, which needs no position. An error defers the call. The elements of
 	// a known collection may still be unknown or deferred; use [requireWhollyKnown] before
 	// examining them.
-	impl func(args []argument) (source.Node, error)
+	//
+	// The evaluator pays for reading the arguments once, and for a shallow copy of the result. A
+	// function that may do much more must pay for it beforehand.
+	impl func(op operation, args []argument) (source.Node, error)
 }
 
 // accepts reports whether the function can be called with n arguments.

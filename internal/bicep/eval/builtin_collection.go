@@ -5,55 +5,63 @@ package eval
 
 import (
 	"cmp"
-	"maps"
+	"fmt"
 	"math"
 	"slices"
+	"sort"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
-// This file implements the built-in functions for arrays and objects. Several of them also treat a
-// string as a sequence of characters.
+// This file implements the built-in functions for arrays. Several of them also accept an object, or
+// treat a string as a sequence of characters.
 
 // maxRange is the largest count that Bicep's range function accepts.
 const maxRange = 10000
 
-func builtinLength(args []argument) (source.Node, error) {
+func builtinLength(_ operation, args []argument) (source.Node, error) {
+	if value.IsNull(args[0].Value) {
+		return source.Node{}, ErrUnsupported
+	}
+
 	return nodeOf(value.Int(int64(length(args[0].Node)))), nil
 }
 
-func builtinEmpty(args []argument) (source.Node, error) {
+func builtinEmpty(_ operation, args []argument) (source.Node, error) {
 	return boolOf(!hasKnownText(args[0].Node) && length(args[0].Node) == 0), nil
 }
 
-// length returns the length of a known string or collection, and 0 for null.
+// length returns the length of a known string or collection, and 0 for null. Azure measures strings
+// in UTF-16 code units.
 func length(n source.Node) int {
 	switch v := n.Value.(type) {
 	case value.Collection:
 		return v.Len()
 	case value.String:
-		return utf8.RuneCountInString(string(v))
+		return utf16Len(string(v))
 	default:
 		return 0
 	}
 }
 
-func builtinContains(args []argument) (source.Node, error) {
+func builtinContains(_ operation, args []argument) (source.Node, error) {
 	container, item := args[0], args[1].Node
+	text, isString := item.AsString()
 
 	var contained bool
 
 	switch {
-	case container.IsObject():
-		return boolOf(property(container.Node, value.Display(item.Value)).Exists()), nil
 	case container.IsArray():
-		contained = containsEqual(container.Items(), item)
+		contained = slices.ContainsFunc(container.Items(), equalTo(item))
+	case !isString || value.IsNull(container.Value):
+		return source.Node{}, ErrUnsupported
+	case container.IsObject():
+		return boolOf(property(container.Node, text).Exists()), nil
 	default:
 		contained = slices.ContainsFunc(knownRuns(container.text()), func(run string) bool {
-			return strings.Contains(run, value.Display(item.Value))
+			return strings.Contains(run, text)
 		})
 	}
 
@@ -64,64 +72,97 @@ func builtinContains(args []argument) (source.Node, error) {
 	return boolOf(false), requireWhollyKnown(container.Node, item)
 }
 
-// containsEqual reports whether one of items is known to equal item.
-func containsEqual(items []source.Node, item source.Node) bool {
-	return slices.ContainsFunc(items, func(other source.Node) bool {
+// equalTo returns a function that reports whether a node is known to equal item.
+func equalTo(item source.Node) func(source.Node) bool {
+	return func(other source.Node) bool {
 		return value.Equal(other.Value, item.Value) && requireWhollyKnown(other, item) == nil
-	})
+	}
 }
 
-func builtinFirst(args []argument) (source.Node, error) { return elementAt(args[0].Node, 0), nil }
+func builtinIndexOf(_ operation, args []argument) (source.Node, error) {
+	if !args[0].IsArray() {
+		return indexInString(args, strings.Index)
+	}
 
-func builtinLast(args []argument) (source.Node, error) {
-	return elementAt(args[0].Node, length(args[0].Node)-1), nil
+	index := slices.IndexFunc(args[0].Items(), equalTo(args[1].Node))
+
+	return nodeOf(value.Int(int64(index))), requireWhollyKnown(nodesOf(args)...)
+}
+
+func builtinLastIndexOf(_ operation, args []argument) (source.Node, error) {
+	if !args[0].IsArray() {
+		return indexInString(args, strings.LastIndex)
+	}
+
+	index, matches := -1, equalTo(args[1].Node)
+	for i, item := range args[0].Items() {
+		if matches(item) {
+			index = i
+		}
+	}
+
+	return nodeOf(value.Int(int64(index))), requireWhollyKnown(nodesOf(args)...)
+}
+
+func builtinFirst(_ operation, args []argument) (source.Node, error) {
+	return elementAt(args[0].Node, 0)
+}
+
+func builtinLast(_ operation, args []argument) (source.Node, error) {
+	return elementAt(args[0].Node, length(args[0].Node)-1)
 }
 
 // elementAt returns an element of an array or a character of a string. Out of range, it returns
 // null or "" respectively.
-func elementAt(sequence source.Node, i int) source.Node {
+func elementAt(sequence source.Node, i int) (source.Node, error) {
 	if !sequence.IsArray() {
 		return slice(sequence, int64(i), int64(i+1))
 	}
 
 	if element := sequence.Index(i); element.Exists() {
-		return element
+		return element, nil
 	}
 
-	return nodeOf(value.Null{})
+	return nodeOf(value.Null{}), nil
 }
 
-func builtinTake(args []argument) (source.Node, error) {
-	return slice(args[0].Node, 0, args[1].int()), nil
+func builtinTake(_ operation, args []argument) (source.Node, error) {
+	return slice(args[0].Node, 0, args[1].int())
 }
 
-func builtinSkip(args []argument) (source.Node, error) {
-	return slice(args[0].Node, args[1].int(), math.MaxInt64), nil
+func builtinSkip(_ operation, args []argument) (source.Node, error) {
+	return slice(args[0].Node, args[1].int(), math.MaxInt64)
 }
 
-// slice returns a part of a known array or string. It clamps both bounds.
-func slice(sequence source.Node, from, to int64) source.Node {
+// slice returns a part of a known array or string. It clamps both bounds, and returns
+// [ErrUnsupported] if one is inside a surrogate pair.
+func slice(sequence source.Node, from, to int64) (source.Node, error) {
 	end := clamp(to, 0, length(sequence))
 	start := clamp(from, 0, end)
 
 	text, isString := sequence.AsString()
 	if !isString {
-		return arrayOf(sequence.Items()[start:end])
+		// The clone lets go of the other elements.
+		return arrayOf(slices.Clone(sequence.Items()[start:end])), nil
 	}
 
-	var offsets []int
-	for offset := range text {
-		offsets = append(offsets, offset)
+	startByte, startOK := byteOffset(text, start)
+	endByte, endOK := byteOffset(text, end)
+
+	if !startOK || !endOK {
+		return source.Node{}, ErrUnsupported
 	}
 
-	offsets = append(offsets, len(text))
-
-	return sequence.Slice(value.Span{Start: offsets[start], End: offsets[end]})
+	return sequence.Slice(value.Span{Start: startByte, End: endByte}), nil
 }
 
-func builtinRange(args []argument) (source.Node, error) {
+func builtinRange(op operation, args []argument) (source.Node, error) {
 	start, count := args[0].int(), args[1].int()
-	if count < 0 || count > maxRange || start > math.MaxInt64-count {
+	if count < 0 || count > maxRange {
+		return source.Node{}, op.failf("The function range fails for this count. Pass a count from 0 to %d.", maxRange)
+	}
+
+	if start < math.MinInt32 || start > math.MaxInt32-count {
 		return source.Node{}, ErrUnsupported
 	}
 
@@ -133,19 +174,23 @@ func builtinRange(args []argument) (source.Node, error) {
 	return nodeOf(numbers), nil
 }
 
-func builtinMin(args []argument) (source.Node, error) { return selectInteger(args, slices.Min) }
+func builtinMin(op operation, args []argument) (source.Node, error) {
+	return op.selectInteger(args, slices.Min)
+}
 
-func builtinMax(args []argument) (source.Node, error) { return selectInteger(args, slices.Max) }
+func builtinMax(op operation, args []argument) (source.Node, error) {
+	return op.selectInteger(args, slices.Max)
+}
 
 // selectInteger selects one of the arguments or, if the only one is an array, one of its elements.
-func selectInteger(args []argument, choose func([]int64) int64) (source.Node, error) {
+func (op operation) selectInteger(args []argument, choose func([]int64) int64) (source.Node, error) {
 	operands := nodesOf(args)
 	if len(args) == 1 && args[0].IsArray() {
 		operands = args[0].Items()
 	}
 
 	if len(operands) == 0 {
-		return source.Node{}, ErrUnsupported
+		return source.Node{}, op.failf("The functions min and max fail for an empty array. Test it with empty first.")
 	}
 
 	integers := make([]int64, len(operands))
@@ -158,22 +203,7 @@ func selectInteger(args []argument, choose func([]int64) int64) (source.Node, er
 	return nodeOf(value.Int(choose(integers))), mostSevere(errs)
 }
 
-func builtinItems(args []argument) (source.Node, error) {
-	var items []source.Node
-
-	for key, element := range args[0].Fields() {
-		pair := &source.Object{Fields: map[string]source.Node{
-			"key":   {Value: value.String(key), Range: element.Key},
-			"value": element,
-		}}
-
-		items = append(items, source.Node{Value: pair, Range: element.Key})
-	}
-
-	return arrayOf(items), nil
-}
-
-func builtinMap(args []argument) (source.Node, error) {
+func builtinMap(_ operation, args []argument) (source.Node, error) {
 	items, err := mapItems(args[0].Node, args[1].lambda)
 	return arrayOf(items), err
 }
@@ -194,7 +224,7 @@ func mapItems(array source.Node, f closure) ([]source.Node, error) {
 	return results, nil
 }
 
-func builtinFilter(args []argument) (source.Node, error) {
+func builtinFilter(_ operation, args []argument) (source.Node, error) {
 	verdicts, err := mapItems(args[0].Node, args[1].lambda)
 	if err != nil {
 		return source.Node{}, err
@@ -216,53 +246,88 @@ func builtinFilter(args []argument) (source.Node, error) {
 	return arrayOf(kept), nil
 }
 
-func builtinToObject(args []argument) (source.Node, error) {
-	keys, err := mapItems(args[0].Node, args[1].lambda)
-	if err != nil {
-		return source.Node{}, err
-	}
+func builtinReduce(_ operation, args []argument) (source.Node, error) {
+	result := args[1].Node
 
-	elements := args[0].Items()
-	if len(args) > 2 {
-		elements, err = mapItems(args[0].Node, args[2].lambda)
-		if err != nil {
-			return source.Node{}, err
-		}
-	}
-
-	object := source.NewObject()
-
-	for i, element := range elements {
-		key, err := as[value.String](keys[i])
+	for i, item := range args[0].Items() {
+		next, err := args[2].lambda(result, item, nodeOf(value.Int(int64(i))))
 		if err != nil {
 			return source.Node{}, err
 		}
 
-		object.Fields[string(key)] = element
+		result = next
 	}
 
-	return nodeOf(object), nil
+	return result, nil
 }
 
-func builtinConcat(args []argument) (source.Node, error) {
-	if !anyHasKind(args, value.KindArray) {
-		return joinStrings(nodesOf(args)...)
+func builtinSort(_ operation, args []argument) (source.Node, error) {
+	var reason error
+
+	precedes := func(a, b source.Node) bool {
+		verdict, callErr := args[1].lambda(a, b)
+		isBefore, kindErr := as[value.Bool](verdict)
+		reason = cmp.Or(reason, callErr, kindErr)
+
+		return bool(isBefore)
 	}
 
-	items, err := concatArrays(args)
+	items := args[0].Items()
+	sort.Slice(items, func(i, j int) bool { return reason == nil && precedes(items[i], items[j]) })
 
+	// Azure does not specify the order of different elements that the lambda ranks equally.
+	for i := 1; i < len(items) && reason == nil; i++ {
+		a, b := items[i-1], items[i]
+
+		isOrdered := precedes(a, b) && !precedes(b, a)
+		if !isOrdered && !equalTo(a)(b) {
+			return source.Node{}, cmp.Or(reason, ErrUnsupported)
+		}
+	}
+
+	return arrayOf(items), reason
+}
+
+func builtinArray(_ operation, args []argument) (source.Node, error) {
+	switch arg := args[0].Node; {
+	case arg.Value.Kind() == value.KindArray:
+		return arg, nil
+	case arg.Value.Kind() == value.KindAny:
+		return source.Node{}, requireKnown(arg)
+	default:
+		return arrayOf([]source.Node{arg}), nil
+	}
+}
+
+func builtinFlatten(op operation, args []argument) (source.Node, error) {
+	items, err := op.concatArrays(args[0].Items())
 	return arrayOf(items), err
+}
+
+func builtinConcat(op operation, args []argument) (source.Node, error) {
+	if anyHasKind(args, value.KindArray) {
+		items, err := op.concatArrays(nodesOf(args))
+		return arrayOf(items), err
+	}
+
+	// Without a string among them, the arguments may turn out to be arrays.
+	if anyHasKind(args, value.KindAny) && !anyHasKind(args, value.KindString) {
+		return source.Node{}, requireWhollyKnown(nodesOf(args)...)
+	}
+
+	return op.joinStrings(nodesOf(args)...)
 }
 
 func anyHasKind(args []argument, kind value.Kind) bool {
 	return slices.ContainsFunc(args, func(arg argument) bool { return arg.Value.Kind() == kind })
 }
 
-func concatArrays(args []argument) ([]source.Node, error) {
+// concatArrays returns the elements of the given arrays, in order.
+func (op operation) concatArrays(arrays []source.Node) ([]source.Node, error) {
 	var all []source.Node
 
-	for _, arg := range args {
-		items, err := spreadItems(arg.Node)
+	for _, array := range arrays {
+		items, err := op.spreadItems(array)
 		if err != nil {
 			return nil, err
 		}
@@ -273,67 +338,96 @@ func concatArrays(args []argument) ([]source.Node, error) {
 	return all, nil
 }
 
-func builtinUnion(args []argument) (source.Node, error) {
+func builtinUnion(op operation, args []argument) (source.Node, error) {
 	if slices.ContainsFunc(args, argument.IsObject) {
-		return mergeObjects(nodesOf(args), spreadDeep)
+		return op.merge(nodesOf(args), op.uniteElements)
 	}
 
 	if !slices.ContainsFunc(args, argument.IsArray) {
 		return source.Node{}, cmp.Or(requireWhollyKnown(nodesOf(args)...), ErrUnsupported)
 	}
 
-	items, err := concatArrays(args)
+	items, err := op.concatArrays(nodesOf(args))
 	if err != nil {
 		return source.Node{}, err
 	}
 
-	var distinct []source.Node
+	return distinct(items)
+}
+
+// distinct returns an array of the items without duplicates. An item that is not wholly known may
+// turn out to be a duplicate, so the array is then open or unknown.
+func distinct(items []source.Node) (source.Node, error) {
+	var kept []source.Node
+
+	seen := map[string]bool{}
 
 	for _, item := range items {
-		// At apply it may turn out to be a duplicate, which changes the length.
-		if value.HasUnknown(item.Value) {
+		switch id := identity(item.Value); {
+		case value.HasUnknown(item.Value):
 			return source.Node{}, errUnknown
-		}
 
-		if !containsEqual(distinct, item) {
-			distinct = append(distinct, item)
+		case value.HasDeferred(item.Value):
+			item.Spread = true
+			kept = append(kept, item)
+
+		case !seen[id]:
+			seen[id] = true
+			kept = append(kept, item)
 		}
 	}
 
-	return arrayOf(distinct), nil
+	return arrayOf(kept), nil
 }
 
-func builtinShallowMerge(args []argument) (source.Node, error) {
-	return mergeObjects(args[0].Items(), (*source.Object).Spread)
+// identity returns a map key for a value. Two wholly known values have the same one if they are
+// equal.
+func identity(root value.Value) string {
+	var b strings.Builder
+
+	for _, v := range value.Walk(root) {
+		switch v := v.(type) {
+		case value.Object:
+			fmt.Fprintf(&b, "{%q}", v.Keys())
+		case value.Array:
+			fmt.Fprintf(&b, "[%d]", v.Len())
+		default:
+			fmt.Fprintf(&b, "%d%q", v.Kind(), value.Display(v))
+		}
+	}
+
+	return b.String()
 }
 
-// mergeObjects spreads objects into a new one, in order.
-func mergeObjects(objects []source.Node, spread func(*source.Object, source.Node)) (source.Node, error) {
-	merged := source.NewObject()
+func builtinIntersection(op operation, args []argument) (source.Node, error) {
+	if err := requireWhollyKnown(nodesOf(args)...); err != nil {
+		return source.Node{}, err
+	}
 
-	for _, object := range objects {
-		if err := checkSpread(object, value.KindObject); err != nil {
+	kind := args[0].Value.Kind()
+	isMixed := slices.ContainsFunc(args, func(arg argument) bool { return arg.Value.Kind() != kind })
+
+	switch {
+	case isMixed || !kind.IsCollection():
+		return source.Node{}, ErrUnsupported
+	case kind == value.KindObject:
+		return intersectObjects(args), op.copy(args[0].Node)
+	}
+
+	common := args[0].Items()
+
+	for _, other := range args[1:] {
+		if err := op.create(len(common) + length(other.Node)); err != nil {
 			return source.Node{}, err
 		}
 
-		spread(merged, object)
-	}
-
-	return nodeOf(merged), nil
-}
-
-// spreadDeep is like [source.Object.Spread], but merges nested objects instead of replacing them.
-func spreadDeep(into *source.Object, from source.Node) {
-	before := maps.Clone(into.Fields)
-	into.Spread(from)
-
-	for key, element := range from.Fields() {
-		if before[key].IsObject() && element.IsObject() {
-			nested := source.NewObject()
-			nested.Spread(before[key])
-			spreadDeep(nested, element)
-
-			into.Fields[key] = element.WithValue(nested)
+		present := map[string]bool{}
+		for _, item := range other.Items() {
+			present[identity(item.Value)] = true
 		}
+
+		common = slices.DeleteFunc(common, func(item source.Node) bool { return !present[identity(item.Value)] })
 	}
+
+	return distinct(common)
 }

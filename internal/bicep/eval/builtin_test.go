@@ -3,7 +3,14 @@
 
 package eval_test
 
-import "testing"
+import (
+	"encoding/json"
+	"errors"
+	"os"
+	"testing"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/eval"
+)
 
 var builtinTests = []exprTest{
 	{"toObject(settings.zones, z => 'z${z}')", `{"z1": "1", "z2": "2"}`},
@@ -89,3 +96,55 @@ var builtinTests = []exprTest{
 }
 
 func TestBuiltins(t *testing.T) { runExprTests(t, builtinTests) }
+
+func TestFailingCalls(t *testing.T) {
+	calls := []string{
+		"substring('shop', 0, 8)", "substring('shop', 5)", "substring('shop', -1)", "bool('yes')", "int('1.5')",
+		"toObject(['a', 'A'], k => k)", "1 / 0", "1 % 0", "range(0, -1)", "max([])", "format('{1}', 1)",
+		"replace('a', '', 'b')", "padLeft('a', 3, 'ab')",
+	}
+
+	for _, call := range calls {
+		t.Run(call, func(t *testing.T) {
+			file := parse(t, "var result = 'a${"+call+"}'")
+
+			d := eval.Diagnostic(evalResult(t, file, eval.Config{}).Value)
+			if d == nil || !errors.Is(d, eval.ErrFailingCall) || file.Source.Code(d.Range) != call {
+				t.Errorf("diagnostic = %v, want a failing call at %s", d, call)
+			}
+		})
+	}
+}
+
+func TestCallsThatMayNotFail(t *testing.T) {
+	exprs := []string{
+		"true ? 1 : int('a')", "p.a ? 1 : int('a')", "p.a && bool('a')", "substring('a${p.a}', 0, 8)", "1 / p.a",
+		"map(p.a, i => 1 / 0)", "int({ a: 'b', ...p }.a)", "map(union(p.a, [0]), i => 1 / i)",
+	}
+
+	for _, expr := range exprs {
+		file := parse(t, "param p object\nvar result = "+expr)
+		if diags := eval.Diagnostics(evalResult(t, file, eval.Config{})); len(diags) > 0 {
+			t.Errorf("%s: diagnostics = %v, want none", expr, diags)
+		}
+	}
+}
+
+// TestRecordedValues compares results with those of "bicep build-params" 0.29.47.
+func TestRecordedValues(t *testing.T) {
+	contents, err := os.ReadFile("testdata/recorded.json")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	var recorded map[string]json.RawMessage
+	if err := json.Unmarshal(contents, &recorded); err != nil {
+		t.Fatal(err)
+	}
+
+	for expr, want := range recorded {
+		t.Run(expr, func(t *testing.T) {
+			checkValue(t, evalResult(t, parse(t, "var result = "+expr), eval.Config{}), string(want))
+		})
+	}
+}

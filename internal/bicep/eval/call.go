@@ -38,6 +38,10 @@ func (s *scope) evalCall(call *syntax.Call) (source.Node, error) {
 	}
 
 	args := s.evalArgs(call)
+	if err := s.at(call).read(args...); err != nil {
+		return source.Node{}, err
+	}
+
 	if diags := Diagnostics(args...); len(diags) > 0 {
 		return source.Node{}, diags[0]
 	}
@@ -97,7 +101,27 @@ func (s *scope) closure(params []string, body syntax.Expr) closure {
 			return source.Node{}, ErrUnsupported
 		}
 
-		return s.bind(params, args).eval(body)
+		inner := s.bind(params, args)
+		if err := s.budget.spend(body, len(inner.locals)*readCost); err != nil {
+			return source.Node{}, err
+		}
+
+		return inner.eval(body)
+	}
+}
+
+// lambda is like [scope.closure], but a body that cannot be computed becomes a deferred value, so
+// that one element of a loop does not affect the others.
+func (s *scope) lambda(params []string, body syntax.Expr) closure {
+	call := s.closure(params, body)
+
+	return func(args ...source.Node) (source.Node, error) {
+		n, err := call(args...)
+		if err != nil {
+			n = s.bind(params, args).deferred(body, err)
+		}
+
+		return n, s.budget.err
 	}
 }
 
@@ -114,6 +138,11 @@ func (s *scope) callBuiltin(call *syntax.Call, function builtin) (source.Node, e
 		args[i], errs[i] = s.evalArgument(call, arg, function.param(i))
 	}
 
+	op := s.at(call)
+	if err := op.read(nodesOf(args)...); err != nil {
+		return source.Node{}, err
+	}
+
 	if err := mostSevere(errs); err != nil {
 		// A mistake inside another argument must not be lost with the call.
 		if diags := Diagnostics(nodesOf(args)...); len(diags) > 0 {
@@ -123,8 +152,12 @@ func (s *scope) callBuiltin(call *syntax.Call, function builtin) (source.Node, e
 		return source.Node{}, err
 	}
 
-	result, err := function.impl(args)
+	result, err := function.impl(op, args)
 	if err != nil {
+		return source.Node{}, err
+	}
+
+	if err := op.copy(result); err != nil {
 		return source.Node{}, err
 	}
 
@@ -143,7 +176,7 @@ func (s *scope) evalArgument(call *syntax.Call, expr syntax.Expr, p param) (argu
 			return argument{}, ErrUnsupported
 		}
 
-		return argument{lambda: s.closure(lambda.Params, lambda.Body)}, nil
+		return argument{lambda: s.lambda(lambda.Params, lambda.Body)}, nil
 	}
 
 	arg := argument{Node: s.value(expr)}

@@ -6,6 +6,7 @@ package eval
 import (
 	"cmp"
 	"errors"
+	"slices"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/syntax"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
@@ -30,6 +31,10 @@ var (
 
 	// ErrInvalid means that the code parses, but that Bicep rejects it.
 	ErrInvalid = errors.New("invalid Bicep")
+
+	// ErrFailingCall means that a function or an operator fails for its operands, and the
+	// deployment with it.
+	ErrFailingCall = errors.New("failing call")
 
 	// ErrSkipped means that the code may be valid, but could not be evaluated.
 	ErrSkipped = errors.New("not evaluated")
@@ -111,11 +116,7 @@ func requireKnown(n source.Node) error {
 		return v.Reason
 	}
 
-	if value.IsOpen(n.Value) {
-		return value.ErrOpen
-	}
-
-	return nil
+	return value.OpenReason(n.Value)
 }
 
 // requireWhollyKnown is like [requireKnown] for the nodes and all their elements.
@@ -123,7 +124,9 @@ func requireWhollyKnown(nodes ...source.Node) error {
 	var reasons []error
 	for _, root := range nodes {
 		for _, n := range root.Walk() {
-			reasons = append(reasons, requireKnown(n))
+			if reason := requireKnown(n); reason != nil {
+				reasons = append(reasons, reason)
+			}
 		}
 	}
 
@@ -148,29 +151,63 @@ func (s *scope) deferred(expr syntax.Expr, reason error) source.Node {
 		return source.Node{Value: value.UnknownOf(value.KindAny), Range: expr.Range()}
 	}
 
-	if diagnosticIn(reason) != nil {
-		return s.placeholder(expr, reason)
+	if d := diagnosticIn(reason); d != nil {
+		return s.placeholder(expr, cmp.Or(s.at(expr).create(sizeOf(value.String(d.Message))), reason))
 	}
 
-	deferral := s.describeDeferral(expr, reason)
+	deferral, err := s.describeDeferral(expr, reason)
+	if err != nil {
+		return s.placeholder(expr, err)
+	}
+
 	if s.config.OnDefer != nil {
-		reason = errors.Join(reason, s.config.OnDefer(deferral))
+		reason = value.JoinReasons(reason, s.config.OnDefer(deferral))
 	}
 
 	n := s.placeholder(expr, reason)
 	n.Literals = deferral.Literals
 
+	if deferred, ok := n.Value.(*value.Deferred); ok {
+		deferred.Type = s.kindOf(expr)
+	}
+
 	return n
+}
+
+// kindOf returns the kind that expr has whatever its operands are, or [value.KindAny].
+func (s *scope) kindOf(expr syntax.Expr) value.Kind {
+	switch expr := expr.(type) {
+	case *syntax.Array, *syntax.For:
+		return value.KindArray
+	case *syntax.Object:
+		return value.KindObject
+	case *syntax.Unary:
+		return resultKind(expr.Operator)
+	case *syntax.Binary:
+		return resultKind(expr.Operator)
+
+	case *syntax.Call:
+		if expr.MayBeBuiltin() && s.file.Lookup(expr.Name) == nil {
+			return builtins[expr.Name].returns
+		}
+	}
+
+	return value.KindAny
 }
 
 // placeholder returns a deferred value that shows the source code of expr.
 func (s *scope) placeholder(expr syntax.Expr, reason error) source.Node {
-	code := s.file.Source.Code(expr.Range())
-	return source.Node{Value: &value.Deferred{Source: "${" + code + "}", Reason: reason}, Range: expr.Range()}
+	deferred := &value.Deferred{Source: "${" + s.file.Source.Code(expr.Range()) + "}", Reason: reason}
+	if err := s.at(expr).create(sizeOf(deferred)); err != nil {
+		deferred.Reason = err
+	}
+
+	return source.Node{Value: deferred, Range: expr.Range()}
 }
 
-// describeDeferral collects what may end up in the value of a deferred expression.
-func (s *scope) describeDeferral(expr syntax.Expr, reason error) Deferral {
+// describeDeferral collects what may end up in the value of a deferred expression. It returns an
+// error if the budget does not cover traversing that.
+func (s *scope) describeDeferral(expr syntax.Expr, reason error) (Deferral, error) {
 	deferral := Deferral{Expr: expr, Reason: reason}
 
 	// Interpolations stay unevaluated, because they may use the variables of a loop that never ran.
@@ -182,16 +219,27 @@ func (s *scope) describeDeferral(expr syntax.Expr, reason error) Deferral {
 			deferral.Literals = append(deferral.Literals, s.buildString(e, skip))
 
 		case *syntax.Ident:
-			switch decl := s.lookup(e).(type) {
+			if local, ok := s.locals[e.Name]; ok {
+				deferral.References = append(deferral.References, local)
+			}
+
+			switch s.lookup(e).(type) {
 			case *syntax.Param, *syntax.Var, *syntax.Import:
-				if n, err := s.evalDecl(decl); err == nil {
+				if n, err := s.eval(e); err == nil {
 					deferral.References = append(deferral.References, n)
 				}
 			}
 		}
 
-		return true
+		return s.budget.spend(expr, stepCost) == nil
 	})
 
-	return deferral
+	traversed := slices.Concat(deferral.Literals, deferral.References)
+	if unknown, ok := errors.AsType[*UnknownFunctionError](reason); ok {
+		traversed = append(traversed, unknown.Args...)
+	}
+
+	op := s.at(expr)
+
+	return deferral, cmp.Or(op.create(len(traversed)), op.read(traversed...))
 }

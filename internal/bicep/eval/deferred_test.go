@@ -39,12 +39,33 @@ var deferredTests = []exprTest{
 	{"optional.?zone", "null"},
 	{"password == 'a' ? 1 : 2", `"${password == 'a' ? 1 : 2}"`},
 	{"region", `"eu"`},
+	{"union({ a: { b: 1 } }, { a: store.tags }).a.b", `"${union({ a: { b: 1 } }, { a: store.tags }).a.b}"`},
+	{"union({ a: store.tags }, { a: { b: 1 } }).a.b", `1`},
+	{"union({ a: store.tags }, { a: { b: 1 } }).a.c", `"${union({ a: store.tags }, { a: { b: 1 } }).a.c}"`},
+	{"union(store.tags, { a: { b: 1 } }).a.?c", `"${union(store.tags, { a: { b: 1 } }).a.?c}"`},
+	{"union(store.tags, { a: null }).a", `"${union(store.tags, { a: null }).a}"`},
+	{"union(store.tags, { a: 1 }).a", `1`},
+	{"union({ a: 1 }, store.tags, { a: null }).a", `"${union({ a: 1 }, store.tags, { a: null }).a}"`},
+	{"union({ a: 1 }, { a: {} }).a", `"${union({ a: 1 }, { a: {} })}"`},
+	{"{ ...{ a: 1 }, '${password}': 2 }.a", `"${{ ...{ a: 1 }, '${password}': 2 }.a}"`},
+	{"{ A: 1, ...store.tags, a: 2 }.A", `2`},
+	{"items({ a: 1, ...store.tags })", `"${items({ a: 1, ...store.tags })}"`},
+	{"union(['a'], [password, 'a'])", `["a", "${password}"]`},
+	{"length(union(['a'], [password]))", `"${length(union(['a'], [password]))}"`},
+	{"indexOf([password, 'a'], 'a')", `"${indexOf([password, 'a'], 'a')}"`},
+	{"concat(store.a, store.b)", `"${concat(store.a, store.b)}"`},
+	{"contains('<nil>', null)", `"${contains('<nil>', null)}"`},
+	{"take('😀', 1)", `"${take('😀', 1)}"`},
+	{"json('1e-99999999')", `"${json('1e-99999999')}"`},
+	{"sort([1, 2], (a, b) => false)", `"${sort([1, 2], (a, b) => false)}"`},
+	{"map(['A', password], s => toLower(s))", `["a", "${toLower(s)}"]`},
+	{"[for s in ['A', password]: toLower(s)]", `["a", "${toLower(s)}"]`},
 }
 
 func TestDeferredValues(t *testing.T) { runExprTests(t, deferredTests) }
 
 func TestDeferredReasons(t *testing.T) {
-	file := parse(t, "param n int\nresource db 'A.B/c@1' = {}\nvar result = [n + 1, dataUri('a'), db.id, 1 / 0]")
+	file := parse(t, "param n int\nresource db 'A.B/c@1' = {}\nvar result = [n + 1, dataUri('a'), db.id, -true]")
 	result := evalResult(t, file, eval.Config{})
 
 	reason := func(i int) error {
@@ -140,6 +161,33 @@ var tested = `
 			got := []string{file.Source.Code(diags[0].Range), diags[0].Text()}
 			if diff := cmp.Diff([]string{test.code, test.want}, got); diff != "" {
 				t.Errorf("diagnostic differs (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
+func TestDeferredResultsKeepKindAndReason(t *testing.T) {
+	tests := map[string]value.Kind{
+		"toLower(p.a)":                   value.KindString,
+		"p.a == 1":                       value.KindBool,
+		"p.a + 1":                        value.KindNumber,
+		"p.a ?? 1":                       value.KindAny,
+		"{ ...p }.a":                     value.KindAny,
+		"items({ ...p })":                value.KindArray,
+		"length([...p.a])":               value.KindNumber,
+		"length(union([1], [{ a: p }]))": value.KindNumber,
+	}
+
+	for expr, want := range tests {
+		t.Run(expr, func(t *testing.T) {
+			result := evalResult(t, parse(t, "param p object\nvar result = "+expr), eval.Config{}).Value
+			if result.Kind() != want {
+				t.Errorf("kind = %v, want %v", result.Kind(), want)
+			}
+
+			reason := value.FirstReason(result)
+			if unset, ok := errors.AsType[*eval.UnsetParameterError](reason); !ok || unset.Name != "p" {
+				t.Errorf("reason = %v, want the unset parameter p", reason)
 			}
 		})
 	}

@@ -10,8 +10,8 @@
 //   - an [*UnsetParameterError], [*UnknownFunctionError], [ErrDeployTime] or
 //     [ErrUnsupported], none of which means that the file is invalid;
 //   - a [*diag.Diagnostic] that the user should see, which [Diagnostics] collects.
-//     Its cause is [ErrUndeclared], [ErrInvalid], [ErrSkipped] or
-//     [source.ErrSyntax], unless a hook of the [Config] returned it.
+//     Its cause is [ErrUndeclared], [ErrInvalid], [ErrFailingCall], [ErrSkipped],
+//     [source.ErrSyntax] or [source.ErrTooComplex], unless a hook of the [Config] returned it.
 //
 // An expression that depends on an unknown parameter is unknown.
 package eval
@@ -81,6 +81,7 @@ type Deferral struct {
 type Evaluator struct {
 	file   *syntax.File
 	config Config
+	budget *budget // shared with the evaluators that this one creates
 
 	values map[syntax.Expr]source.Node // the initializers that have been evaluated
 	types  map[*syntax.TypeDecl]Type
@@ -92,9 +93,17 @@ type Evaluator struct {
 
 // New returns an evaluator for a file.
 func New(file *syntax.File, config Config) *Evaluator {
+	return newEvaluator(file, config, newBudget(config.Parameters))
+}
+
+// newEvaluator returns an evaluator that draws on the given budget.
+func newEvaluator(file *syntax.File, config Config, b *budget) *Evaluator {
+	b.fund(file.Source)
+
 	return &Evaluator{
 		file:     file,
 		config:   config,
+		budget:   b,
 		values:   map[syntax.Expr]source.Node{},
 		types:    map[*syntax.TypeDecl]Type{},
 		active:   map[syntax.Node]bool{},
@@ -103,7 +112,7 @@ func New(file *syntax.File, config Config) *Evaluator {
 }
 
 // Eval returns the value of a top-level expression of the file.
-func (e *Evaluator) Eval(expr syntax.Expr) source.Node { return (&scope{Evaluator: e}).value(expr) }
+func (e *Evaluator) Eval(expr syntax.Expr) source.Node { return (&scope{Evaluator: e}).result(expr) }
 
 // Condition returns the condition of a resource, which is true if it has none, and any diagnostic
 // from evaluating it.
@@ -171,13 +180,32 @@ func (s *scope) value(expr syntax.Expr) source.Node {
 	return n
 }
 
+// result is like [scope.value] for a value that leaves the package. It pays for the traversals of
+// the caller, and defers the whole value if the budget is exceeded.
+func (s *scope) result(expr syntax.Expr) source.Node {
+	n := s.value(expr)
+	if err := s.budget.spendUnfolded(expr, resultCost, n); err != nil {
+		return s.placeholder(expr, err)
+	}
+
+	return n
+}
+
 // eval evaluates an expression, or returns the reason why it cannot.
 func (s *scope) eval(expr syntax.Expr) (n source.Node, err error) {
+	s.budget.depth++
+	defer func() { s.budget.depth-- }()
+
+	if err := s.budget.spend(expr, stepCost); err != nil {
+		return source.Node{}, err
+	}
+
 	switch expr := expr.(type) {
 	case *syntax.Literal:
 		n = nodeOf(expr.Value)
 	case *syntax.String:
 		n = s.buildString(expr, s.interpolate)
+		err = s.at(expr).create(sizeOf(n.Value) + len(expr.Chunks))
 	case *syntax.Ident:
 		n, err = s.evalIdent(expr)
 	case *syntax.Access:
@@ -210,6 +238,10 @@ func (s *scope) eval(expr syntax.Expr) (n source.Node, err error) {
 func (s *scope) inspect(operation, operand syntax.Expr, v source.Node) error {
 	if _, isString := value.TextOf(v.Value); !isString || s.config.OnInspect == nil {
 		return nil
+	}
+
+	if err := s.at(operand).read(v); err != nil {
+		return err
 	}
 
 	return s.config.OnInspect(Inspection{Operation: operation, Operand: operand, Value: v})

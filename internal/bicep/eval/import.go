@@ -43,7 +43,7 @@ func (e *Evaluator) resolveImport(from *syntax.Import, name string, use syntax.N
 		config := e.config
 		config.Parameters, config.Resource = nil, nil // exports cannot refer to either
 
-		e.imported[file] = New(file, config)
+		e.imported[file] = newEvaluator(file, config, e.budget)
 		e.imported[file].imported = e.imported
 	}
 
@@ -76,8 +76,11 @@ func (s *scope) evalLoad(call *syntax.Call) (source.Node, error) {
 		return source.Node{}, err
 	}
 
+	s.budget.fund(file)
+
 	if call.Name == "loadTextContent" {
-		return file.Contents(), nil
+		contents := file.Contents()
+		return contents, s.at(call).copy(contents)
 	}
 
 	// Bicep also accepts comments, so invalid JSON is not necessarily a mistake.

@@ -4,6 +4,9 @@
 package eval
 
 import (
+	"cmp"
+	"math"
+	"strconv"
 	"strings"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/syntax"
@@ -47,6 +50,10 @@ func (s *scope) interpolate(expr syntax.Expr) source.Node {
 		return s.placeholder(expr, err)
 	}
 
+	if err := s.at(expr).copy(text); err != nil {
+		return s.placeholder(expr, err)
+	}
+
 	return text
 }
 
@@ -58,7 +65,8 @@ func stringify(n source.Node) (source.Node, error) {
 		return n, nil
 
 	case value.Number:
-		return n.WithValue(value.String(v.Float().Text('f', -1))), nil
+		text, err := formatNumber(v)
+		return n.WithValue(value.String(text)), err
 
 	case value.Bool:
 		if v {
@@ -73,6 +81,25 @@ func stringify(n source.Node) (source.Node, error) {
 	default:
 		return n.WithValue(value.String("")), nil
 	}
+}
+
+// formatNumber returns a number as Azure prints it. It returns [ErrUnsupported] if that involves
+// rounding or an exponent, which differ between versions of .NET.
+func formatNumber(number value.Number) (string, error) {
+	const exactDigits = 15
+
+	if i, exact := number.Int64(); exact {
+		return strconv.FormatInt(i, 10), nil
+	}
+
+	f, _ := number.Float().Float64() // Azure rounds too
+
+	text := strconv.FormatFloat(f, 'g', exactDigits, 64)
+	if math.IsInf(f, 0) || text != strconv.FormatFloat(f, 'f', -1, 64) {
+		return "", ErrUnsupported
+	}
+
+	return text, nil
 }
 
 // element evaluates the element of a collection whose key is at the given node.
@@ -90,6 +117,10 @@ func (s *scope) element(key syntax.Node, expr syntax.Expr) source.Node {
 }
 
 func (s *scope) evalArray(literal *syntax.Array) (source.Node, error) {
+	if err := s.at(literal).create(len(literal.Items)); err != nil {
+		return source.Node{}, err
+	}
+
 	var items []source.Node
 
 	for _, item := range literal.Items {
@@ -99,7 +130,7 @@ func (s *scope) evalArray(literal *syntax.Array) (source.Node, error) {
 			continue
 		}
 
-		spread, err := spreadItems(n)
+		spread, err := s.at(literal).spreadItems(n)
 		if err != nil {
 			return source.Node{}, err
 		}
@@ -111,7 +142,11 @@ func (s *scope) evalArray(literal *syntax.Array) (source.Node, error) {
 }
 
 // spreadItems returns the elements that spreading n adds to an array.
-func spreadItems(n source.Node) ([]source.Node, error) {
+func (op operation) spreadItems(n source.Node) ([]source.Node, error) {
+	if err := op.copy(n); err != nil {
+		return nil, err
+	}
+
 	if deferred, ok := n.Value.(*value.Deferred); ok {
 		code := strings.TrimPrefix(deferred.Source, "${")
 		spread := n.WithValue(&value.Deferred{Source: "${..." + code, Reason: deferred.Reason})
@@ -135,18 +170,22 @@ func checkSpread(n source.Node, kind value.Kind) error {
 	}
 }
 
+// evalObject evaluates an object literal. Bicep compiles one with spreads to a call of
+// shallowMerge, with an object for each run of properties between them.
 func (s *scope) evalObject(literal *syntax.Object) (source.Node, error) {
+	if err := s.at(literal).create(1 + len(literal.Properties)); err != nil {
+		return source.Node{}, err
+	}
+
+	var parts []source.Node
+
 	object := source.NewObject()
 	written := map[string]bool{}
 
 	for _, property := range literal.Properties {
 		if property.Spread {
-			n := s.element(property.Value, property.Value)
-			if err := checkSpread(n, value.KindObject); err != nil {
-				return source.Node{}, err
-			}
-
-			object.Spread(n)
+			parts = append(parts, nodeOf(object), s.element(property.Value, property.Value))
+			object = source.NewObject()
 
 			continue
 		}
@@ -178,7 +217,11 @@ func (s *scope) evalObject(literal *syntax.Object) (source.Node, error) {
 		}
 	}
 
-	return nodeOf(object), nil
+	if len(parts) == 0 {
+		return nodeOf(object), nil
+	}
+
+	return s.at(literal).merge(append(parts, nodeOf(object)), replaceElement)
 }
 
 func (s *scope) evalKey(key *syntax.String) value.Value {
@@ -202,9 +245,9 @@ func (s *scope) evalFor(loop *syntax.For) (source.Node, error) {
 			"Only the loop of a resource or a module can have an if. Loop over filter(…) instead.")
 	}
 
-	items, err := mapItems(list, s.closure(loop.Vars, loop.Body))
+	items, err := mapItems(list, s.lambda(loop.Vars, loop.Body))
 
-	return arrayOf(items), err
+	return arrayOf(items), cmp.Or(err, s.at(loop).create(len(items)))
 }
 
 func arrayOf(items []source.Node) source.Node { return nodeOf(source.NewArray(items)) }

@@ -46,6 +46,10 @@ func (s *scope) isDeclared(ident *syntax.Ident) bool {
 // undeclared returns the error for an undeclared name. It includes the advice unless a declared
 // name is similar.
 func (s *scope) undeclared(ident *syntax.Ident, advice string) error {
+	if err := s.at(ident).search(ident.Name, s.file.Symbols()); err != nil {
+		return err
+	}
+
 	err := s.errorf(ErrUndeclared, ident, "The name %s is not declared.", diag.Quote(ident.Name))
 
 	if specific, ok := s.config.Advice[ident.Name]; ok {

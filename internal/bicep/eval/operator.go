@@ -76,7 +76,7 @@ func (s *scope) evalUnary(unary *syntax.Unary) (source.Node, error) {
 		return source.Node{}, err
 	}
 
-	return calculate(syntax.Minus, value.Int(0), operand)
+	return s.at(unary).calculate(syntax.Minus, value.Int(0), operand)
 }
 
 func (s *scope) evalBinary(binary *syntax.Binary) (source.Node, error) {
@@ -125,6 +125,9 @@ func (s *scope) evalCoalesce(binary *syntax.Binary) (source.Node, error) {
 
 func (s *scope) evalEquality(binary *syntax.Binary) (source.Node, error) {
 	left, right := s.value(binary.Left), s.value(binary.Right)
+	if err := s.at(binary).read(left, right); err != nil {
+		return source.Node{}, err
+	}
 
 	// A comparison with null does not depend on the contents of a string.
 	if !value.IsNull(left.Value) && !value.IsNull(right.Value) {
@@ -143,12 +146,16 @@ func (s *scope) evalEquality(binary *syntax.Binary) (source.Node, error) {
 		return source.Node{}, err
 	}
 
-	equal := value.Equal(left.Value, right.Value)
-	if binary.Operator == syntax.EqualFold || binary.Operator == syntax.NotEqualFold {
-		equal = strings.EqualFold(value.Format(left.Value), value.Format(right.Value))
+	if binary.Operator == syntax.Equal || binary.Operator == syntax.NotEqual {
+		return boolOf(value.Equal(left.Value, right.Value) != negated), nil
 	}
 
-	return boolOf(equal != negated), nil
+	// Bicep compiles the other two operators to a comparison of the results of toLower.
+	a, errA := as[value.String](left)
+	b, errB := as[value.String](right)
+	equal := toLower(string(a)) == toLower(string(b))
+
+	return boolOf(equal != negated), cmp.Or(errA, errB)
 }
 
 // differsFromBlank reports whether blank is null or "", and n is certainly neither.
@@ -177,28 +184,65 @@ func knownRuns(text value.Text) []string {
 }
 
 func (s *scope) evalArithmetic(binary *syntax.Binary) (source.Node, error) {
-	left, err := evalAs[value.Number](s, binary.Left)
-	if err != nil {
+	left, leftErr := s.eval(binary.Left)
+	right, rightErr := s.eval(binary.Right)
+
+	if err := mostSevere([]error{leftErr, rightErr, requireKnown(left), requireKnown(right)}); err != nil {
 		return source.Node{}, err
 	}
 
-	right, err := evalAs[value.Number](s, binary.Right)
-	if err != nil {
+	op := s.at(binary)
+	if err := op.read(left, right); err != nil {
 		return source.Node{}, err
 	}
 
-	return calculate(binary.Operator, left, right)
+	if resultKind(binary.Operator) == value.KindBool && hasPlainOrder(left) && hasPlainOrder(right) {
+		order := strings.Compare(value.Format(left.Value), value.Format(right.Value))
+		return op.calculate(binary.Operator, value.Int(int64(order)), value.Int(0))
+	}
+
+	a, errA := as[value.Number](left)
+	b, errB := as[value.Number](right)
+
+	if err := cmp.Or(errA, errB); err != nil {
+		return source.Node{}, err
+	}
+
+	return op.calculate(binary.Operator, a, b)
 }
 
-// calculate applies an arithmetic or ordering operator to two integers. It returns [ErrUnsupported]
-// for a division by zero and for a result beyond 64 bits.
-func calculate(operator syntax.Operator, left, right value.Number) (source.Node, error) {
+// hasPlainOrder reports whether n is a string whose order does not depend on the collation that
+// Azure uses.
+func hasPlainOrder(n source.Node) bool {
+	text, ok := n.AsString()
+	return ok && strings.Trim(text, "0123456789abcdefghijklmnopqrstuvwxyz") == ""
+}
+
+// resultKind returns the kind of the result of an operator.
+func resultKind(operator syntax.Operator) value.Kind {
+	switch operator {
+	case syntax.Coalesce:
+		return value.KindAny
+	case syntax.Plus, syntax.Minus, syntax.Times, syntax.Divide, syntax.Modulo:
+		return value.KindNumber
+	default:
+		return value.KindBool
+	}
+}
+
+// calculate applies an arithmetic or ordering operator to two integers. It returns a diagnostic for
+// a division by zero, and [ErrUnsupported] for a result beyond 64 bits.
+func (op operation) calculate(operator syntax.Operator, left, right value.Number) (source.Node, error) {
 	a, accuracyA := left.Float().Int(nil)
 	b, accuracyB := right.Float().Int(nil)
 
-	dividesByZero := b.Sign() == 0 && (operator == syntax.Divide || operator == syntax.Modulo)
-	if accuracyA != big.Exact || accuracyB != big.Exact || dividesByZero {
+	if accuracyA != big.Exact || accuracyB != big.Exact {
 		return source.Node{}, ErrUnsupported
+	}
+
+	dividesByZero := b.Sign() == 0 && (operator == syntax.Divide || operator == syntax.Modulo)
+	if dividesByZero {
+		return source.Node{}, op.failf("This division fails, because the divisor is zero. Test the divisor first.")
 	}
 
 	result := new(big.Int)

@@ -215,6 +215,10 @@ func (p *parser) parseLiteral() *Literal {
 		return &Literal{expr: p.exprFrom(t), Value: keywordLiterals[t.text]}
 	}
 
+	if fraction := p.lookahead(1); p.at(".") && fraction.kind == tokenInteger {
+		p.failDecimal(t, fraction)
+	}
+
 	// The sign is a separate token, so the magnitude of the smallest int64 must fit.
 	magnitude, err := strconv.ParseUint(t.text, 10, 64)
 	if err != nil {
@@ -222,6 +226,18 @@ func (p *parser) parseLiteral() *Literal {
 	}
 
 	return &Literal{expr: p.exprFrom(t), Value: value.From(magnitude)}
+}
+
+// failDecimal fails at a decimal number, whose whole part is the last consumed token.
+func (p *parser) failDecimal(whole, fraction *token) {
+	start := whole.start
+	if strings.HasSuffix(p.file.Source.Text[:start], "-") {
+		start--
+	}
+
+	rng := p.file.Source.Range(start, fraction.end)
+	p.fail(rng, "Bicep has no decimal numbers. Write json('%s') for a number, or '%[1]s' for a string.",
+		p.file.Source.Code(rng))
 }
 
 // atLambda reports whether the parameters of a lambda are next.

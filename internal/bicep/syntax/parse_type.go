@@ -140,7 +140,7 @@ func (p *parser) parseLiteralType() Type {
 
 	case first.is("-") && p.lookahead(1).kind == tokenInteger:
 		p.next()
-		v, _ = value.ParseNumber("-" + p.next().text) // digits always parse
+		v, _ = value.ParseNumber("-" + value.Display(p.parseLiteral().Value)) // 64 bits always parse
 
 	case first.is("-") || first.is("!"):
 		p.descend()

@@ -30,6 +30,10 @@ func TestParseErrors(t *testing.T) {
 	tests := []struct{ code, position, message string }{
 		{"var a = [\n  1 2\n]", "2:5", `Expected a line break, a comma or "]" here.`},
 		{"var a = { b = 1 }", "1:13", `Expected ":" here.`},
+		{
+			"var a = -0.5", "1:9",
+			"Bicep has no decimal numbers. Write json('-0.5') for a number, or '-0.5' for a string.",
+		},
 		{"var a =", "1:8", "Expected a value here."},
 		{"var a = 'b\nvar c = 1", "1:9", "This string is never closed. End it with a single quote on the same line."},
 		{"var a = '''b\n", "1:9", "This string is never closed. End it with '''."},
