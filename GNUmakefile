@@ -25,8 +25,9 @@ lint: ## Lint the Go code and, where shellcheck is installed, the scripts.
 generate: build ## Format the examples, and write docs/.
 	scripts/generate
 
-bench: ## Compare the resolver with other engines.
+bench: ## Compare the resolver with other engines, and measure the commands.
 	go test -C bench -bench .
+	go test ./internal/cli -run '^$$' -bench .
 
 snapshot: ## Build the files of a release into dist/, and check them.
 	go tool -modfile=tools/release/go.mod goreleaser release --snapshot --clean --skip=sign

@@ -39,9 +39,9 @@ func TestExamplesFitTheirModules(t *testing.T) {
 		}
 
 		var stdout, stderr strings.Builder
-		cli.Run(append([]string{"check", pack}, flags...), &stdout, &stderr)
 
-		if stderr.Len() > 0 {
+		status := cli.Run("", append([]string{"check", pack}, flags...), &stdout, &stderr)
+		if status > 1 {
 			t.Errorf("%s: %s", pack, &stderr)
 		}
 

@@ -2,14 +2,14 @@
 // SPDX-License-Identifier: MPL-2.0
 
 // Command terraform-provider-paramresolver serves the provider to Terraform and OpenTofu. Run by
-// hand, it checks files.
+// hand, it checks and renders files.
 package main
 
 import (
 	"flag"
-	"fmt"
 	"log"
 	"os"
+	"runtime/debug"
 	"strings"
 
 	"github.com/hashicorp/go-hclog"
@@ -24,14 +24,13 @@ var version = "dev"
 
 func main() {
 	if args := os.Args[1:]; isCommand(args) {
-		os.Exit(cli.Run(args, os.Stdout, os.Stderr))
+		os.Exit(cli.Run(buildVersion(), args, os.Stdout, os.Stderr))
 	}
 
-	debug := flag.Bool("debug", false, "serve a debugger such as Delve")
-	flag.Usage = func() { fmt.Print(cli.Usage) }
+	debugging := flag.Bool("debug", false, "serve a debugger such as Delve")
 	flag.Parse()
 
-	if err := serve(*debug); err != nil {
+	if err := serve(*debugging); err != nil {
 		log.Fatal(err)
 	}
 }
@@ -44,15 +43,27 @@ func isCommand(args []string) bool {
 		return os.Getenv("TF_PLUGIN_MAGIC_COOKIE") == ""
 	}
 
-	return !strings.HasPrefix(args[0], "-")
+	name, _, _ := strings.Cut(args[0], "=")
+
+	return name != "-debug" && name != "--debug"
+}
+
+// buildVersion returns the version of the release, or else the one that go install recorded.
+func buildVersion() string {
+	info, ok := debug.ReadBuildInfo()
+	if version == "dev" && ok && strings.HasPrefix(info.Main.Version, "v") {
+		return strings.TrimPrefix(info.Main.Version, "v")
+	}
+
+	return version
 }
 
 // serve serves the provider until the CLI disconnects.
-func serve(debug bool) error {
+func serve(debugging bool) error {
 	var options []tf6server.ServeOpt
 
 	switch {
-	case debug:
+	case debugging:
 		options = append(options, tf6server.WithManagedDebug())
 
 	case !loggingEnabled(os.Environ()):

@@ -15,6 +15,7 @@ func TestIsCommand(t *testing.T) {
 	}{
 		"started by Terraform":     {cookie: "x", want: false},
 		"started for a debugger":   {args: []string{"-debug"}, want: false},
+		"version flag":             {args: []string{"--version"}, want: true},
 		"no arguments":             {want: true},
 		"command":                  {args: []string{"check"}, want: true},
 		"command below a provider": {args: []string{"check"}, cookie: "x", want: true},

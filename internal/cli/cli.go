@@ -6,108 +6,76 @@
 package cli
 
 import (
+	_ "embed"
 	"errors"
 	"flag"
 	"fmt"
 	"io"
-	"slices"
+	"strings"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/lint"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/workspace"
 )
 
-// Usage is the help text.
-const Usage = `This is the paramresolver provider. Terraform and OpenTofu start it themselves.
-
-Run by hand, it finds mistakes in Radius recipe packs, applications and resource types:
-
-  terraform-provider-paramresolver check [OPTION...] [PATH...]
-
-It reads the Bicep, YAML and JSON files at the given paths, or in the current directory.
-
-  -environment NAME      check the recipes as this environment uses them
-  -parameter NAME=VALUE  set a parameter of the Bicep files
-  -module SOURCE=PATH    read the module SOURCE from a local file or directory
-  -ignore RULE           suppress the findings of a rule, such as unused-property
-
-The exit status is 1 if there is an error, and 2 if nothing could be checked.
-`
+//go:embed usage.txt
+var usage string
 
 // Exit statuses.
 const (
 	exitOK       = 0
-	exitFindings = 1 // at least one finding is an error
-	exitFailure  = 2 // the check could not run
+	exitFindings = 1 // the files have a mistake
+	exitFailure  = 2 // the command could not run
 )
 
 // Run runs the command that args name, and returns the exit status. args excludes the program name.
-func Run(args []string, stdout, stderr io.Writer) int {
-	status, err := run(args, stdout)
+func Run(version string, args []string, stdout, stderr io.Writer) int {
+	status, err := run(version, args, stdout, stderr)
 
 	switch {
 	case errors.Is(err, flag.ErrHelp):
-		fmt.Fprint(stdout, Usage)
+		fmt.Fprint(stdout, usage)
 		return exitOK
 	case err != nil:
-		fmt.Fprintln(stderr, err)
+		fmt.Fprintln(stderr, sanitize(err.Error()))
 		return exitFailure
 	default:
 		return status
 	}
 }
 
-func run(args []string, stdout io.Writer) (int, error) {
+func run(version string, args []string, stdout, stderr io.Writer) (int, error) {
 	if len(args) == 0 {
 		return exitOK, flag.ErrHelp
 	}
 
-	if args[0] != "check" {
-		return exitFailure, diag.Newf(`There is no command %q. Write "check".`, args[0])
-	}
+	switch command := args[0]; command {
+	case "check":
+		return runCheck(args[1:], stdout, stderr)
 
-	opts, err := parseOptions(args[1:])
-	if err != nil {
-		return exitFailure, err
-	}
+	case "render":
+		return runRender(args[1:], stdout, stderr)
 
-	files, err := readPaths(opts.paths)
-	if err != nil {
-		return exitFailure, err
-	}
+	case "help", "-h", "-help", "--help":
+		return exitOK, flag.ErrHelp
 
-	findings, failure := check(files, opts)
-	if failure != nil {
-		return exitFailure, failure
-	}
+	case "version", "-version", "--version":
+		_, err := fmt.Fprintln(stdout, "terraform-provider-paramresolver", version)
+		return exitOK, err
 
-	if err := opts.format(stdout, findings); err != nil {
-		return exitFailure, err
-	}
+	default:
+		commands := []string{"check", "render", "help", "version"}
 
-	if findings.HasErrors() {
-		return exitFindings, nil
+		return exitFailure, diag.Newf("There is no command %s.", quoteArgument(command)).
+			Suggest(command, commands).
+			OrAdvise("Start with " + diag.QuotedList(commands, "or") + ".")
 	}
-
-	return exitOK, nil
 }
 
-// check returns the findings that are not ignored, or the reason why nothing can be checked.
-func check(files []*source.File, opts *options) (diag.Diagnostics, *diag.Diagnostic) {
-	ws, err := workspace.Load(files, workspace.Options{
-		Parameters: opts.parameters,
-		Modules:    opts.modules,
-		Open:       func(name string) *source.File { return readWithin(opts.paths, name) },
-	})
-	if err != nil {
-		return nil, err
+// quoteArgument quotes an argument for a message. It omits whatever follows an equals sign, which
+// may be the value of a misplaced parameter.
+func quoteArgument(arg string) string {
+	if name, _, hasValue := strings.Cut(arg, "="); hasValue {
+		return diag.Quote(name + "=...")
 	}
 
-	findings, err := lint.Run(ws, opts.environment)
-	if err != nil {
-		return nil, err
-	}
-
-	return slices.DeleteFunc(findings, func(d *diag.Diagnostic) bool { return opts.ignored[d.Rule] }), nil
+	return diag.Quote(arg)
 }

@@ -18,7 +18,7 @@ import (
 
 func TestMain(m *testing.M) {
 	testscript.Main(m, map[string]func(){
-		"paramresolver": func() { os.Exit(cli.Run(os.Args[1:], os.Stdout, os.Stderr)) },
+		"paramresolver": func() { os.Exit(cli.Run("1.2.3", os.Args[1:], os.Stdout, os.Stderr)) },
 	})
 }
 

@@ -4,165 +4,296 @@
 package cli
 
 import (
+	"errors"
+	"fmt"
+	"io"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
 
+	"github.com/bmatcuk/doublestar/v4"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/resourcetype"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/workspace"
 )
 
-// extensions lists the extensions of the files that are read from a directory.
-var extensions = []string{".bicep", ".json", ".yaml", ".yml"}
+// A reader reads the files at the paths that the user named, and those that they import or load.
+type reader struct {
+	files  []*source.File          // the files at the paths
+	byName map[string]*source.File // those, and the imported ones
 
-// readPaths reads the given files, and those with one of the [extensions] below the given
-// directories. Below a directory, it skips hidden entries and symbolic links, which could lead
-// anywhere.
-func readPaths(paths []string) ([]*source.File, error) {
-	var names []string
+	// byTarget holds the files by their resolved paths, so that overlapping paths yield them once.
+	byTarget map[string]*source.File
 
-	for _, root := range paths {
-		err := filepath.WalkDir(root, func(name string, entry fs.DirEntry, err error) error {
-			if err != nil {
-				return err
-			}
+	roots    []string // the directories that imports may reach
+	excluded []string // paths and patterns, relative to the working directory
+	stderr   io.Writer
+}
 
-			hidden := name != root && isHidden(entry.Name())
-			wanted := name == root || entry.Type().IsRegular() && slices.Contains(extensions, filepath.Ext(name))
+// readPaths reads the given files, and the files below the given directories that are not excluded.
+// It returns an error if one of the paths itself is unreadable, and only writes a note to stderr if
+// something below it is.
+func readPaths(paths, excluded []string, stderr io.Writer) (*reader, error) {
+	r := &reader{byName: map[string]*source.File{}, byTarget: map[string]*source.File{}, stderr: stderr}
 
-			switch {
-			case entry.IsDir() && hidden:
-				return fs.SkipDir
-			case !entry.IsDir() && !hidden && wanted:
-				names = append(names, filepath.Clean(name))
-			}
+	for _, pattern := range excluded {
+		r.excluded = append(r.excluded, relativePath(".", pattern))
+	}
 
-			return nil
-		})
-		if err != nil {
+	for _, name := range paths {
+		if !isDirectory(name) {
+			name = "."
+		}
+
+		r.roots = append(r.roots, name)
+	}
+
+	slices.Sort(r.roots)
+	r.roots = slices.Compact(r.roots)
+
+	for _, name := range paths {
+		if err := r.addPath(filepath.Clean(name)); err != nil {
 			return nil, err
 		}
 	}
 
-	slices.Sort(names)
-
-	return readFiles(slices.Compact(names))
+	return r, nil
 }
 
-func isHidden(name string) bool { return strings.HasPrefix(name, ".") }
-
-func readFiles(names []string) ([]*source.File, error) {
-	files := make([]*source.File, len(names))
-
-	for i, name := range names {
-		contents, err := os.ReadFile(name)
-		if err != nil {
-			return nil, err
-		}
-
-		files[i] = source.NewFile(filepath.ToSlash(name), string(contents))
+func (r *reader) addPath(name string) error {
+	target, err := resolve(name)
+	if err != nil {
+		return readError(name, err)
 	}
 
-	return files, nil
+	if isDirectory(name) {
+		return r.addDirectory(name, target)
+	}
+
+	return r.addFile(name, target)
 }
 
-// readModuleFiles reads a module file, or the files in a directory that define a module's
-// interface.
-func readModuleFiles(location string) ([]*source.File, error) {
-	if !isDirectory(location) {
-		return readFiles([]string{location})
+// addDirectory adds the files below a directory, whose resolved path is target.
+func (r *reader) addDirectory(directory, target string) error {
+	entries, err := os.ReadDir(directory)
+	if err != nil {
+		return readError(directory, err)
 	}
 
-	for _, pattern := range []string{"*.tf", "main.bicep", "main.json"} {
-		names, err := fs.Glob(os.DirFS(location), pattern)
-		if err != nil {
-			return nil, err
+	for _, entry := range entries {
+		name := filepath.Join(directory, entry.Name())
+		if isHidden(entry.Name()) || entry.Name() == "node_modules" || r.isExcluded(name) {
+			continue
 		}
 
-		for i, name := range names {
-			names[i] = filepath.Join(location, name)
+		var skipped error
+
+		switch {
+		case entry.IsDir():
+			skipped = r.addDirectory(name, filepath.Join(target, entry.Name()))
+		case entry.Type().IsRegular():
+			skipped = r.addFile(name, filepath.Join(target, entry.Name()))
+		default:
+			skipped = r.checkLink(name)
 		}
 
-		if len(names) > 0 {
-			return readFiles(names)
-		}
-	}
-
-	return nil, nil
-}
-
-// readWithin reads a file that another one imports or loads, or returns nil. The file must be below
-// one of the given directories or, if one of the paths is a file, below the working directory.
-// Otherwise a pull request could make a finding quote any file of the machine.
-func readWithin(paths []string, name string) *source.File {
-	for _, directory := range paths {
-		if !isDirectory(directory) {
-			directory = "."
-		}
-
-		if contents, err := readBelow(directory, name); err == nil {
-			return source.NewFile(name, string(contents))
+		if skipped != nil {
+			r.note(skipped.Error())
 		}
 	}
 
 	return nil
 }
 
-// readBelow reads a file below directory, unless an element of its path is hidden or a symbolic
-// link.
-func readBelow(directory, name string) ([]byte, error) {
-	relative, err := relativePath(directory, name)
-	if err != nil {
-		return nil, err
+// addFile adds a file, whose resolved path is target, if it has a known extension.
+func (r *reader) addFile(name, target string) error {
+	if !workspace.HasKnownExtension(name) || r.byTarget[target] != nil {
+		return nil
 	}
 
-	root, err := os.OpenRoot(directory)
+	file, err := readFile(name)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	defer root.Close()
 
-	prefix := ""
+	r.files = append(r.files, file)
+	r.byName[file.Name], r.byTarget[target] = file, file
 
-	for element := range strings.SplitSeq(relative, "/") {
-		prefix = filepath.Join(prefix, element)
+	return nil
+}
 
-		info, err := root.Lstat(prefix)
+// checkLink returns an error if skipping a link may leave files unchecked. A link is not followed,
+// because it could lead anywhere, but a target below a named directory is read under its own name.
+func (r *reader) checkLink(name string) error {
+	if !workspace.HasKnownExtension(name) && !isDirectory(name) {
+		return nil
+	}
+
+	for _, root := range r.roots {
+		if target, _, err := resolveBelow(root, name); err == nil && !isHiddenPath(target) {
+			return nil
+		}
+	}
+
+	return diag.Newf("The link %s was not followed. To read it, add it to the paths.",
+		diag.Quote(filepath.ToSlash(name)))
+}
+
+func (r *reader) note(message string) { fmt.Fprintln(r.stderr, "note:", sanitize(message)) }
+
+// noteUnused writes a note for each of the named paths that contributes nothing to the workspace.
+func (r *reader) noteUnused(paths []string, ws *workspace.Workspace) {
+	used := ws.UsedFiles()
+	contributes := map[string]bool{}
+
+	for target, file := range r.byTarget {
+		for ; used[file.Name] && !contributes[target]; target = filepath.Dir(target) {
+			contributes[target] = true
+		}
+	}
+
+	for _, name := range paths {
+		if target, err := resolve(name); err == nil && !contributes[target] {
+			r.note(diag.Quote(name) +
+				" was not checked: it has no recipe pack, environment, application or resource type.")
+		}
+	}
+}
+
+// isExcluded reports whether a path is itself excluded, whether or not its directories are.
+func (r *reader) isExcluded(name string) bool {
+	if len(r.excluded) == 0 {
+		return false
+	}
+
+	relative := relativePath(".", name)
+
+	return slices.ContainsFunc(r.excluded, func(pattern string) bool {
+		return pattern == relative || doublestar.MatchUnvalidated(pattern, relative)
+	})
+}
+
+// open implements [workspace.Options.Open]. It reads only below the roots. Otherwise a pull request
+// could make a finding quote any file of the machine.
+func (r *reader) open(name string) (*source.File, error) {
+	var err error = diag.Newf("Add the directory %s to the paths.", diag.Quote(path.Dir(name)))
+
+	for _, root := range r.roots {
+		if !filepath.IsLocal(relativePath(root, name)) {
+			continue
+		}
+
+		r.byName[name], err = r.openBelow(root, name)
+		if err == nil || errors.Is(err, fs.ErrNotExist) {
+			break
+		}
+	}
+
+	return r.byName[name], err
+}
+
+func (r *reader) openBelow(root, name string) (*source.File, error) {
+	for relative := relativePath(root, name); relative != "."; relative = path.Dir(relative) {
+		if r.isExcluded(filepath.Join(root, relative)) {
+			return nil, diag.Newf("It is excluded: remove the exclusion, or add the file to the paths.")
+		}
+	}
+
+	return readBelow(root, name)
+}
+
+// readTypes returns the manifests at the given paths, or an error for a path that has none.
+func readTypes(paths, excluded []string, stderr io.Writer) ([]*source.File, error) {
+	var manifests []*source.File
+
+	for _, name := range paths {
+		r, err := readPaths([]string{name}, excluded, stderr)
 		if err != nil {
 			return nil, err
 		}
 
-		hidden := isHidden(element) && element != ".radius" // where Radius's own tools keep applications
-		ordinary := info.IsDir() || info.Mode().IsRegular()
+		found := slices.DeleteFunc(r.files, func(file *source.File) bool { return !resourcetype.IsManifest(file) })
+		if len(found) == 0 {
+			return nil, diag.Newf("There is no manifest of a resource type at %s.", diag.Quote(name))
+		}
 
-		if hidden || !ordinary {
-			return nil, fs.ErrPermission
+		// The first definition of a type is used, and copies for tests tend to lie deeper.
+		slices.SortStableFunc(found, func(a, b *source.File) int {
+			return strings.Count(a.Name, "/") - strings.Count(b.Name, "/")
+		})
+
+		manifests = append(manifests, found...)
+	}
+
+	return manifests, nil
+}
+
+// readModuleFiles reads a module file, or the files in a directory that define a module's
+// interface.
+func readModuleFiles(location string) ([]*source.File, error) {
+	if !isDirectory(location) {
+		file, err := readFile(location)
+		return []*source.File{file}, err
+	}
+
+	entries, err := os.ReadDir(location)
+	if err != nil {
+		return nil, readError(location, err)
+	}
+
+	var files []*source.File
+
+	for _, base := range selectModuleFiles(entries) {
+		name := filepath.ToSlash(filepath.Join(location, base))
+
+		file, err := readBelow(location, name)
+		if err != nil {
+			file, err = readBelow(".", name) // the modules of a repository may link to a common file
+		}
+
+		if err != nil {
+			return nil, diag.Newf("The file %s is unreadable, or links to a file outside of its module "+
+				"and the working directory.", diag.Quote(name))
+		}
+
+		files = append(files, file)
+	}
+
+	if len(files) == 0 {
+		return nil, diag.Newf("The directory %s has no Terraform files, main.bicep, main.json or single Bicep file. "+
+			"Name the file of the module.", diag.Quote(location))
+	}
+
+	return files, nil
+}
+
+// selectModuleFiles returns the names of the entries of a directory that make up a module.
+func selectModuleFiles(entries []fs.DirEntry) []string {
+	var terraform, main, bicep []string
+
+	for _, entry := range entries {
+		switch name := strings.ToLower(entry.Name()); {
+		case entry.IsDir() || isHidden(name):
+		case strings.HasSuffix(name, ".tf"):
+			terraform = append(terraform, entry.Name())
+		case name == "main.bicep" || name == "main.json":
+			main = append(main, entry.Name())
+		case strings.HasSuffix(name, ".bicep"):
+			bicep = append(bicep, entry.Name())
 		}
 	}
 
-	return root.ReadFile(relative)
-}
-
-func isDirectory(name string) bool {
-	info, err := os.Stat(name)
-	return err == nil && info.IsDir()
-}
-
-// relativePath returns the path from a directory to a file, with forward slashes. Either may be
-// relative to the working directory.
-func relativePath(directory, name string) (string, error) {
-	base, err := filepath.Abs(directory)
-	if err != nil {
-		return "", err
+	switch {
+	case len(terraform) > 0:
+		return terraform
+	case len(main) == 0 && len(bicep) == 1:
+		return bicep
+	default:
+		return main
 	}
-
-	target, err := filepath.Abs(name)
-	if err != nil {
-		return "", err
-	}
-
-	relative, err := filepath.Rel(base, target)
-
-	return filepath.ToSlash(relative), err
 }

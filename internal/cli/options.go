@@ -4,105 +4,182 @@
 package cli
 
 import (
-	"errors"
 	"flag"
 	"io"
+	"maps"
+	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/lint"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/module"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/workspace"
 )
 
-// options holds the parsed arguments of the check command.
+// options holds the arguments that check and render have in common, added to the configuration.
 type options struct {
+	config
+
 	paths       []string
 	environment string
-	parameters  value.Map
-	modules     map[string]*module.Module
-	ignored     map[string]bool // by rule ID
-	format      formatter
+
+	// These are validated after parsing, because package flag would print an invalid value.
+	parameterArgs, moduleArgs []string
 }
 
-// parseOptions parses flags and paths, in any order. It returns [flag.ErrHelp] if the user asks for
-// help.
-func parseOptions(args []string) (*options, error) {
-	opts := &options{
-		parameters: value.Map{},
-		modules:    map[string]*module.Module{},
-		ignored:    map[string]bool{},
-		format:     defaultFormatter(),
-	}
-
-	// [Usage] describes the flags.
-	flags := flag.NewFlagSet("check", flag.ContinueOnError)
+// newFlagSet returns the flags that set o, to which a command adds its own. [usage] describes them.
+func (o *options) newFlagSet() *flag.FlagSet {
+	flags := flag.NewFlagSet("", flag.ContinueOnError)
 	flags.SetOutput(io.Discard)
-	flags.StringVar(&opts.environment, "environment", "", "")
-	flags.Func("parameter", "", opts.addParameter)
-	flags.Func("module", "", opts.addModule)
-	flags.Func("ignore", "", opts.ignoreRule)
+
+	flags.StringVar(&o.environment, "environment", "", "")
+	flags.Func("parameter", "", appendTo(&o.parameterArgs))
+	flags.Func("module", "", appendTo(&o.moduleArgs))
+	flags.Func("types", "", appendTo(&o.types))
+	flags.Func("exclude", "", appendTo(&o.exclude))
+
+	return flags
+}
+
+// appendTo returns the function for a flag that may be repeated.
+func appendTo(list *[]string) func(string) error {
+	return func(arg string) error {
+		*list = append(*list, arg)
+		return nil
+	}
+}
+
+// parse reads the configuration file, and then flags and paths in any order. It returns
+// [flag.ErrHelp] if the user asks for help, even if the configuration is invalid.
+func (o *options) parse(flags *flag.FlagSet, args []string) error {
+	configErr := o.readConfig()
+
+	if end := slices.Index(args, "--"); end >= 0 {
+		args, o.paths = args[:end], slices.Clone(args[end+1:])
+	}
 
 	// Package flag stops at the first path.
 	for {
 		if err := flags.Parse(args); err != nil {
-			return nil, err
+			return err
 		}
 
 		if flags.NArg() == 0 {
 			break
 		}
 
-		opts.paths = append(opts.paths, flags.Arg(0))
+		o.paths = append(o.paths, flags.Arg(0))
 		args = flags.Args()[1:]
 	}
 
-	if len(opts.paths) == 0 {
-		opts.paths = []string{"."}
+	if len(o.paths) == 0 {
+		o.paths = []string{"."}
 	}
 
-	return opts, nil
+	return configErr
 }
 
-func (o *options) addParameter(arg string) error {
-	name, text, ok := strings.Cut(arg, "=")
-	if !ok {
-		return errors.New("write NAME=VALUE")
-	}
-
-	o.parameters[name] = value.String(text)
-
-	return nil
-}
-
-func (o *options) addModule(arg string) error {
-	separator := strings.LastIndexByte(arg, '=') // the source may end in ?ref=v1
-	if separator < 0 {
-		return errors.New("write SOURCE=PATH")
-	}
-
-	files, err := readModuleFiles(arg[separator+1:])
+// load loads the workspace that the options describe, and returns it with the reader of its files.
+// Notes about skipped files go to stderr.
+func (o *options) load(stderr io.Writer) (*workspace.Workspace, *reader, error) {
+	parameters, err := parseParameters(o.parameterArgs)
 	if err != nil {
-		return err
+		return nil, nil, err
 	}
 
-	m, invalid := module.Parse(files)
+	modules, err := o.readModules()
+	if err != nil {
+		return nil, nil, err
+	}
+
+	types, err := readTypes(o.types, o.exclude, stderr)
+	if err != nil {
+		return nil, nil, err
+	}
+
+	r, err := readPaths(o.paths, slices.Concat(o.exclude, o.types), stderr)
+	if err != nil {
+		return nil, nil, err
+	}
+
+	// The configuration describes the whole working directory, and not just a part of it.
+	isPartial := !slices.Contains(o.paths, ".")
+
+	ws, invalid := workspace.Load(r.files, workspace.Options{
+		Parameters:         parameters,
+		Modules:            modules,
+		AllowUnusedModules: isPartial && len(o.moduleArgs) == 0,
+		Types:              types,
+		Open:               r.open,
+	})
 	if invalid != nil {
-		return invalid
+		return nil, nil, invalid
 	}
 
-	o.modules[arg[:separator]] = m
-
-	return nil
+	return ws, r, nil
 }
 
-func (o *options) ignoreRule(id string) error {
-	if ids := lint.RuleIDs(); !slices.Contains(ids, id) {
-		return diag.Newf("There is no such rule.").Suggest(id, ids)
+var parameterName = regexp.MustCompile(`^\w+$`)
+
+// parseParameters parses the arguments of -parameter. Its error quotes no part of them, because
+// they may be secrets.
+func parseParameters(args []string) (value.Map, error) {
+	parameters := value.Map{}
+
+	for _, arg := range args {
+		name, text, ok := strings.Cut(arg, "=")
+		if !ok || !parameterName.MatchString(name) {
+			return nil, diag.Newf("The option -parameter must have the form NAME=VALUE.")
+		}
+
+		parameters[name] = value.String(text)
 	}
 
-	o.ignored[id] = true
+	return parameters, nil
+}
 
-	return nil
+// readModules returns the modules by source. A flag takes precedence over the configuration.
+func (o *options) readModules() (map[string]*module.Module, error) {
+	locations := map[string]string{}
+	maps.Copy(locations, o.modules)
+
+	for _, arg := range o.moduleArgs {
+		separator := strings.LastIndexByte(arg, '=') // the source may end in ?ref=v1
+		if separator < 0 {
+			return nil, diag.Newf("The option -module must have the form SOURCE=PATH, not %s.", diag.Quote(arg))
+		}
+
+		locations[arg[:separator]] = arg[separator+1:]
+	}
+
+	modules := map[string]*module.Module{}
+
+	for _, address := range slices.Sorted(maps.Keys(locations)) {
+		files, err := readModuleFiles(filepath.Clean(locations[address]))
+		if err != nil {
+			return nil, err
+		}
+
+		m, invalid := module.Parse(files)
+		if invalid != nil {
+			return nil, diag.Newf("The module at %s cannot be used: %s", diag.Quote(locations[address]), invalid)
+		}
+
+		modules[address] = m
+	}
+
+	return modules, nil
+}
+
+// chooseFormat returns the format with the given name, or an error that lists the choices.
+func chooseFormat[F any](name string, formats map[string]F) (F, error) {
+	format, ok := formats[name]
+	if !ok {
+		return format, diag.Newf("There is no format %s. Use %s.",
+			diag.Quote(name), diag.QuotedList(slices.Sorted(maps.Keys(formats)), "or"))
+	}
+
+	return format, nil
 }

@@ -160,7 +160,7 @@ func (m *model) addRecipe(loaded *workspace.Recipe) {
 	r := &recipe{Recipe: loaded}
 	m.recipes = append(m.recipes, r)
 
-	if t := m.ws.Types.Find(r.Type); t != nil && t.Schema.Additional == nil {
+	if t := m.ws.Types.Find(r.Type, r.Definition.Range.File); t != nil && t.Schema.Additional == nil {
 		r.schema = t.Schema
 	}
 

@@ -123,7 +123,7 @@ func compareWithAllResources(t rapid.TB, expression string) {
 	findings := lintParameter(t, ws)
 	rows := value.MapOf(value.Lookup(render.Matrix(ws.Packs[0].Recipes, ws.Types), storesType))
 
-	resources := allResources(ws.Types.Find(storesType).Schema, references)
+	resources := allResources(ws.Types.Find(storesType, "").Schema, references)
 	failures := 0
 
 	for _, resource := range resources {

@@ -50,7 +50,7 @@ func (r *recipe) withExpressions() []*template {
 }
 
 func checkTypeKnown(pass *Pass, r *recipe) {
-	if pass.ws.Types.Find(r.Type) != nil {
+	if pass.ws.Types.Has(r.Type) {
 		return
 	}
 

@@ -48,7 +48,7 @@ func buildWithTypes(inputs recipecontext.Inputs, files []*source.File) (builtCon
 		return built, nil
 	}
 
-	t := registry.Find(string(name))
+	t := registry.Find(string(name), "")
 	if t == nil {
 		err := argumentErrorf("resource_types", "No manifest in resource_types describes the type %q.", name)
 		return built, diag.Diagnostics{err.Suggest(string(name), registry.Names())}
@@ -131,7 +131,7 @@ func validateProperties(s *resourcetype.Schema, properties value.Value) diag.Dia
 type hclTypes struct{ registry resourcetype.Registry }
 
 func (h hclTypes) OwnProperties(resourceType string, properties value.Value) value.Value {
-	if t := h.registry.Find(resourceType); t != nil {
+	if t := h.registry.Find(resourceType, ""); t != nil {
 		return t.Schema.ApplyDefaults(properties, resourcetype.NullIsAbsent)
 	}
 
@@ -139,7 +139,7 @@ func (h hclTypes) OwnProperties(resourceType string, properties value.Value) val
 }
 
 func (h hclTypes) ConnectedProperties(resourceType string, properties value.Value) value.Value {
-	if t := h.registry.Find(resourceType); t != nil {
+	if t := h.registry.Find(resourceType, ""); t != nil {
 		return t.Schema.Redact(h.OwnProperties(resourceType, properties))
 	}
 

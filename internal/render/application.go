@@ -242,7 +242,7 @@ func (d *deployment) applicationID() value.Value {
 var foreignType = regexp.MustCompile(`^(?i:Microsoft\.|AWS\.)|^[a-z0-9.-]*/`)
 
 func (d *deployment) isForeign(resourceType string) bool {
-	return d.ws.Types.Find(resourceType) == nil && foreignType.MatchString(resourceType)
+	return !d.ws.Types.Has(resourceType) && foreignType.MatchString(resourceType)
 }
 
 // isBuiltin reports whether Radius implements a resource type itself.
@@ -256,7 +256,7 @@ func (d *deployment) needsRecipe(decl *syntax.Resource) bool {
 		return false
 	}
 
-	t := d.ws.Types.Find(decl.Type.Name)
+	t := d.ws.Types.Find(decl.Type.Name, decl.Type.Range.File)
 
 	return t == nil || !t.Manual
 }

@@ -25,7 +25,7 @@ func Matrix(recipes []*workspace.Recipe, types resourcetype.Registry) value.Valu
 
 	for _, recipe := range recipes {
 		var schema *resourcetype.Schema
-		if t := types.Find(recipe.Type); t != nil {
+		if t := types.Find(recipe.Type, recipe.Definition.Range.File); t != nil {
 			schema = t.Schema
 		}
 

@@ -55,7 +55,7 @@ func (d *deployment) evaluate(decl *syntax.Resource) *resource {
 		return r
 	}
 
-	if t := d.ws.Types.Find(resourceType); t != nil {
+	if t := d.ws.Types.Find(resourceType, decl.Type.Range.File); t != nil {
 		r.schema = t.Version(decl.Type.Version)
 	}
 

@@ -64,12 +64,12 @@ func (d *deployment) reportMissingRecipe(r *resource) {
 	isMistake := false
 
 	switch {
-	case d.ws.Types.Find(resourceType) == nil:
+	case !d.ws.Types.Has(resourceType):
 		missing.Suggest(resourceType, d.recipeTypes).
 			OrAdvise("Pass the file of the recipe pack that has one or, if it needs none, of the type.")
 		isMistake = similar != ""
 
-	case similar != "" && d.ws.Types.Find(similar) == nil:
+	case similar != "" && !d.ws.Types.Has(similar):
 		missing.Advice = "The recipe pack has one for " + diag.Quote(similar) + ", which is not a type: correct that."
 
 	case d.environment.Complete && !mayBeElsewhere:
@@ -125,7 +125,7 @@ func (d *deployment) validate(r *resource) diag.Diagnostics {
 }
 
 func (d *deployment) validateType(r *resource) diag.Diagnostics {
-	t := d.ws.Types.Find(r.decl.Type.Name)
+	t := d.ws.Types.Find(r.decl.Type.Name, r.decl.Type.Range.File)
 	if t == nil {
 		return nil
 	}

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
 )
 
@@ -15,29 +16,119 @@ import (
 // decides only what a file is, never where anything is in it.
 
 var (
-	// topLevelKey matches a top-level key of a manifest, in block style or in JSON.
-	topLevelKey = regexp.MustCompile(`(?m)^["']?(?:namespace|types)["']?\s*:|^\s*\{(?s:.*)"(?:namespace|types)"\s*:`)
-
 	// versionMapping matches an apiVersions key with a mapping. Kustomizations and other Kubernetes
 	// files have a list there.
-	versionMapping = regexp.MustCompile(
-		`\bapiVersions["']?\s*:[ \t]*(?:&\S+[ \t]*)?(?:#.*)?(?:\{|\n\s*(?:#.*\s*)*[^\s#-])`)
+	versionMapping = regexp.MustCompile(`(?m)(?:^|[{,])\s*["']?apiVersions["']?\s*:[ \t]*(?:&\S+[ \t]*)?` +
+		`(?:[{*]|\n\s*[^\s\[-])`)
+
+	// schemaKey matches a key that is typical of the definition of a type.
+	schemaKey = regexp.MustCompile(`\b(?i:apiVersions?|schema|capabilities)["']?\s*:`)
+
+	// blockScalarHeader matches the end of a line that starts a string of several lines.
+	blockScalarHeader = regexp.MustCompile(`[:-]\s+[|>][-+\d]*$`)
 
 	// radiusNamespace matches a namespace such as Acme.Data, which Kubernetes would reject.
-	radiusNamespace = regexp.MustCompile(`(?m)^namespace\s*:\s*["']?([A-Z]\w*\.[A-Z][\w.]*)`)
+	radiusNamespace = regexp.MustCompile(`(?m)^["']?namespace["']?\s*:\s*["']?([A-Z]\w*\.[A-Z][\w.]*)`)
 
 	// indentedKey captures the indentation and the name of a nested key.
 	indentedKey = regexp.MustCompile(`(?m)^([ \t]+)(\w+):`)
 )
 
-// IsManifest reports whether a file is meant to be a manifest, valid or not.
+// IsManifest reports whether a file is meant to be a manifest, valid or not. Only its structure
+// decides, and not what its comments and strings mention.
 func IsManifest(file *source.File) bool {
-	text := strings.TrimSpace(file.Text)
-	hasVersions := strings.Contains(text, "apiVersions") && versionMapping.MatchString(text)
-	hasNamespace := strings.Contains(text, "namespace") && radiusNamespace.MatchString(text)
+	hasBothKeys := strings.Contains(file.Text, "namespace") && strings.Contains(file.Text, "types")
+	if !hasBothKeys && !strings.Contains(file.Text, "apiVersions") {
+		return false
+	}
 
-	return hasNamespace || hasVersions && topLevelKey.MatchString(text)
+	if strings.HasPrefix(strings.TrimSpace(file.Text), "{") {
+		return isFlowManifest(file.Text)
+	}
+
+	entries := topLevelEntries(file.Text)
+	if len(entries) > 0 && strings.HasPrefix(entries[0], "{") {
+		return isFlowManifest(strings.Join(entries, ""))
+	}
+
+	hasNamespace := slices.ContainsFunc(entries, func(entry string) bool {
+		firstLine, _, _ := strings.Cut(entry, "\n")
+		return radiusNamespace.MatchString(firstLine)
+	})
+
+	return slices.ContainsFunc(entries, func(entry string) bool {
+		key, body, _ := strings.Cut(entry, ":")
+		if diag.Closest(strings.Trim(key, `"' `), []string{"types"}) == "" {
+			return hasNamespace && hasVersions(entry)
+		}
+
+		return hasVersions(body) || hasNamespace && schemaKey.MatchString(body)
+	})
 }
+
+// hasVersions matches [versionMapping]. The search for a substring is much faster in a large file.
+func hasVersions(text string) bool {
+	return strings.Contains(text, "apiVersions") && versionMapping.MatchString(text)
+}
+
+// isFlowManifest is [IsManifest] for JSON, and for YAML in braces.
+func isFlowManifest(text string) bool {
+	if !strings.Contains(text, "apiVersions") {
+		return false
+	}
+
+	for keys := range source.KeyPaths(text) {
+		if len(keys) > 3 && keys[0] == "types" && keys[2] == "apiVersions" {
+			return true
+		}
+	}
+
+	return false
+}
+
+// topLevelEntries splits YAML into its top-level keys, each with the lines below it.
+func topLevelEntries(text string) []string {
+	var entries []string
+
+	for lines := structuralLines(text); len(lines) > 0; {
+		end := 1
+		for end < len(lines) && indentation(lines[end]) > indentation(lines[0]) {
+			end++
+		}
+
+		entries = append(entries, strings.TrimSpace(strings.Join(lines[:end], "\n")))
+		lines = lines[end:]
+	}
+
+	return entries
+}
+
+// structuralLines returns the lines of YAML without blank lines, comments, document markers and the
+// contents of block scalars.
+func structuralLines(text string) []string {
+	var (
+		lines         []string
+		inBlockScalar bool
+	)
+
+	for line := range strings.Lines(text) {
+		line, _, _ = strings.Cut(line, " #")
+		line, _, _ = strings.Cut(line, "\t#")
+		line = strings.TrimRight(line, yamlSpace)
+
+		isBlank := line == "" || line == "---" || line[0] == '#'
+		if isBlank || inBlockScalar && indentation(line) > indentation(lines[len(lines)-1]) {
+			continue
+		}
+
+		lines = append(lines, line)
+		inBlockScalar = strings.ContainsAny(line, "|>") && blockScalarHeader.MatchString(line)
+	}
+
+	return lines
+}
+
+func indentation(line string) int { return len(line) - len(strings.TrimLeft(line, " \t")) }
 
 // salvageTypeNames returns the qualified names of the types in a manifest that is not valid YAML,
 // so that they are not also reported as missing.

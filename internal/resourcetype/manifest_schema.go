@@ -147,8 +147,21 @@ func (p *manifestParser) parseProperties(s *Schema, fields fieldSet, path *value
 			continue
 		}
 
+		if isOutdentedKeyword(name, property) {
+			p.errorf(property.Key, "%s is indented like a property, and so must be an object, such as "+
+				"{ type: string }. If it describes the property above it, indent it further.", diag.Quote(name))
+
+			continue
+		}
+
 		s.Properties[name] = p.parseSchema(name, property, path.Child(name))
 	}
+}
+
+// isOutdentedKeyword reports whether an element of "properties" looks like a keyword of a schema.
+func isOutdentedKeyword(name string, element source.Node) bool {
+	mayBeSchema := element.IsObject() || value.IsNull(element.Value) || value.IsDeferred(element.Value)
+	return !mayBeSchema && (slices.Contains(keywords, name) || slices.Contains(ignoredKeywords, name))
 }
 
 func (p *manifestParser) parseAdditional(s *Schema, additional source.Node, path *value.Path) {

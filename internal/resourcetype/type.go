@@ -7,8 +7,6 @@ package resourcetype
 
 import (
 	"errors"
-	"slices"
-	"strings"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 )
@@ -22,7 +20,7 @@ var (
 	// Radius accepts that, so the diagnostic is a warning.
 	ErrUndeclaredRequired = errors.New("required property is not declared")
 
-	// ErrDuplicate means that a type is defined twice.
+	// ErrDuplicate means that a type has different definitions, and none is the nearest.
 	ErrDuplicate = errors.New("duplicate resource type")
 )
 
@@ -56,45 +54,3 @@ func (t *Type) Version(name string) *Schema {
 
 	return t.Versions[name]
 }
-
-// A Registry indexes resource types by name. The zero Registry is empty.
-type Registry struct {
-	byName map[string]*Type // keyed in lower case
-	names  []string
-}
-
-// NewRegistry indexes the types of the given manifests. It returns the diagnostics of all
-// manifests, and one for each type that is defined again; the first definition is used.
-func NewRegistry(manifests []*Manifest) (Registry, diag.Diagnostics) {
-	r := Registry{byName: map[string]*Type{}}
-
-	var diags diag.Diagnostics
-
-	for _, manifest := range manifests {
-		diags = append(diags, manifest.Diagnostics...)
-
-		for _, t := range manifest.Types {
-			if first := r.Find(t.Name); first != nil {
-				d := diag.Errorf(ErrDuplicate, t.Range,
-					"The type is defined twice: also in %s. Remove one of them.", first.Range)
-				d.ResourceType = t.Name
-				diags = append(diags, d)
-
-				continue
-			}
-
-			r.byName[strings.ToLower(t.Name)] = t
-			r.names = append(r.names, t.Name)
-		}
-	}
-
-	slices.Sort(r.names)
-
-	return r, diags
-}
-
-// Find returns the type with the given name, ignoring case, or nil.
-func (r Registry) Find(name string) *Type { return r.byName[strings.ToLower(name)] }
-
-// Names returns the sorted names of all types. The caller must not modify the result.
-func (r Registry) Names() []string { return r.names }

@@ -52,7 +52,7 @@ func manifestWith(properties string) string {
 func TestYAMLUnquotedStringKeepsItsSpelling(t *testing.T) {
 	registry, _ := load(manifestWith("version:\n  default: 24.10  \n  type: string"))
 
-	checkDefaults(t, registry.Find("A.B/c").Schema, `{"version": "24.10"}`)
+	checkDefaults(t, registry.Find("A.B/c", "").Schema, `{"version": "24.10"}`)
 }
 
 // TestYAMLPositions combines each invalid property with each valid one before it, and with each

@@ -78,3 +78,18 @@ func TestErrorfShowsFirstLine(t *testing.T) {
 		t.Errorf("excerpt differs (-want +got):\n%s", diff)
 	}
 }
+
+func TestNewFileDecodes(t *testing.T) {
+	for _, contents := range []string{
+		"é\nb", "\ufeffé\r\nb", "é\rb", "\xff\xfe\xe9\x00\n\x00b\x00", "\xfe\xff\x00\xe9\x00\n\x00b",
+	} {
+		if got := source.NewFile("", contents).Text; got != "é\nb" {
+			t.Errorf("text of %q = %q, want %q", contents, got, "é\nb")
+		}
+	}
+
+	const mixed = "a\rb\r\nc\n\r"
+	if got, _ := source.NewFile("", mixed).Contents().AsString(); got != mixed {
+		t.Errorf("Contents() = %q, want %q", got, mixed)
+	}
+}

@@ -52,9 +52,16 @@ type Options struct {
 	// version.
 	Modules map[string]*module.Module
 
-	// Open reads a file that is imported or loaded, but is not among the given files. It returns
-	// nil if the file is not available.
-	Open func(name string) *source.File
+	// AllowUnusedModules accepts modules that no recipe deploys, for callers that pass only some of
+	// the files that Modules was written for.
+	AllowUnusedModules bool
+
+	// Types holds manifests for the types that the files do not define. They are not reported on.
+	Types []*source.File
+
+	// Open reads a file that is imported or loaded, but is not among the given files. Its errors
+	// are those of [eval.Files].
+	Open func(name string) (*source.File, error)
 }
 
 // A Workspace is everything that a set of files declares. It is not safe for concurrent use,
@@ -113,11 +120,11 @@ func Load(files []*source.File, options Options) (*Workspace, *diag.Diagnostic) 
 		l.linkPacks(environment)
 	}
 
-	l.loadManifests(byFormat[formatManifest])
+	l.loadManifests(byFormat[formatManifest], options.Types)
 
 	// An application is recognized by the types that it uses, which are known only now.
 	for _, file := range candidates {
-		if declares(file, l.isKnownType) {
+		if declares(file, l.isKnownType) || mayHideResource(file, l.isKnownType) {
 			l.addBicep(file)
 		}
 	}
@@ -134,7 +141,7 @@ func Load(files []*source.File, options Options) (*Workspace, *diag.Diagnostic) 
 		return nil, err
 	}
 
-	if err := l.attachModules(options.Modules); err != nil {
+	if err := l.attachModules(options.Modules, options.AllowUnusedModules); err != nil {
 		return nil, err
 	}
 
@@ -157,18 +164,33 @@ func (l *loader) isEmpty() bool {
 }
 
 func (l *loader) isKnownType(name string) bool {
-	return l.Types.Find(name) != nil || l.recipeTypes[strings.ToLower(name)]
+	return l.Types.Has(name) || l.recipeTypes[strings.ToLower(name)]
 }
 
-func (l *loader) loadManifests(files []*source.File) {
+func (l *loader) loadManifests(files, fallbacks []*source.File) {
+	types, diags := resourcetype.NewRegistry(parseManifests(files), parseManifests(fallbacks)...)
+	l.Types = types
+	l.files.markUsed(files...)
+	l.report(diags...)
+
+	// Definitions in different directories conflict only for a file that is equally near to both.
+	for _, pack := range l.Packs {
+		for _, recipe := range pack.Recipes {
+			t := types.Find(recipe.Type, recipe.Definition.Range.File)
+			if t != nil && len(t.Errors) > 0 && errors.Is(t.Errors[0], resourcetype.ErrDuplicate) {
+				l.report(t.Errors...)
+			}
+		}
+	}
+}
+
+func parseManifests(files []*source.File) []*resourcetype.Manifest {
 	manifests := make([]*resourcetype.Manifest, len(files))
 	for i, file := range files {
 		manifests[i] = resourcetype.Parse(file)
 	}
 
-	types, diags := resourcetype.NewRegistry(manifests)
-	l.Types = types
-	l.report(diags...)
+	return manifests
 }
 
 // checkParameterNames returns an error for a value whose parameter no file declares.
@@ -195,8 +217,8 @@ func (l *loader) checkParameterNames() *diag.Diagnostic {
 }
 
 // attachModules sets the module of each recipe. It returns an error for a module that no recipe
-// deploys.
-func (l *loader) attachModules(modules map[string]*module.Module) *diag.Diagnostic {
+// deploys, unless allowUnused is set.
+func (l *loader) attachModules(modules map[string]*module.Module, allowUnused bool) *diag.Diagnostic {
 	bySource := map[string][]*Recipe{}
 
 	for _, pack := range l.Packs {
@@ -216,7 +238,7 @@ func (l *loader) attachModules(modules map[string]*module.Module) *diag.Diagnost
 			}
 		}
 
-		if len(recipes) == 0 {
+		if len(recipes) == 0 && !allowUnused {
 			return diag.Newf("No recipe has the source %s.", diag.Quote(address)).Suggest(address, sources)
 		}
 

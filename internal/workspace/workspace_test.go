@@ -69,9 +69,9 @@ resource pack 'Radius.Core/recipePacks@1' = {
 
 	var opened []string
 
-	ws, err := workspace.Load(files, workspace.Options{Open: func(name string) *source.File {
+	ws, err := workspace.Load(files, workspace.Options{Open: func(name string) (*source.File, error) {
 		opened = append(opened, name)
-		return source.NewFile(name, "var zone = 'north'")
+		return source.NewFile(name, "var zone = 'north'"), nil
 	}})
 	if err != nil {
 		t.Fatal(err)

@@ -52,8 +52,10 @@ type Config struct {
 
 // Files gives an [Evaluator] access to other files.
 type Files interface {
-	// Open returns the file that a path in another file refers to, or nil if it is not available.
-	Open(from *source.File, path string) *source.File
+	// Open returns the file that a path in another file refers to. The error is [io/fs.ErrNotExist]
+	// if the file is known to be absent. Any other error is a sentence that tells the user how to
+	// make the file available.
+	Open(from *source.File, path string) (*source.File, error)
 
 	// Parse returns the syntax tree of a file, and the same one each time.
 	Parse(*source.File) *syntax.File

@@ -15,6 +15,7 @@ import (
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/eval"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/syntax"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/fixture"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
@@ -97,12 +98,12 @@ func newFileSet(contents map[string]string) fileSet {
 	return files
 }
 
-func (s fileSet) Open(_ *source.File, path string) *source.File {
+func (s fileSet) Open(_ *source.File, path string) (*source.File, error) {
 	if file := s[path]; file != nil {
-		return file.Source
+		return file.Source, nil
 	}
 
-	return nil
+	return nil, diag.Newf("Pass it too.")
 }
 
 func (s fileSet) Parse(file *source.File) *syntax.File { return s[file.Name] }

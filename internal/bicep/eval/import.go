@@ -4,6 +4,9 @@
 package eval
 
 import (
+	"errors"
+	"io/fs"
+
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/syntax"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
@@ -12,14 +15,23 @@ import (
 
 // open returns the file at a path. An error is positioned at the given node.
 func (e *Evaluator) open(path string, at syntax.Node) (*source.File, error) {
-	if e.config.Files != nil {
-		if file := e.config.Files.Open(e.file.Source, path); file != nil {
-			return file, nil
-		}
+	const notPassed = "The file %s was not passed, so the values from it are not checked. %s"
+
+	if e.config.Files == nil {
+		return nil, e.errorf(ErrSkipped, at, notPassed, diag.Quote(path), "Pass it too.")
 	}
 
-	return nil, e.errorf(ErrSkipped, at,
-		"The file %s was not passed, so the values from it are not checked. Pass it too.", diag.Quote(path))
+	file, err := e.config.Files.Open(e.file.Source, path)
+
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		return nil, e.errorf(ErrSkipped, at,
+			"The file %s does not exist, so the values from it are not checked.", diag.Quote(path))
+	case err != nil:
+		return nil, e.errorf(ErrSkipped, at, notPassed, diag.Quote(path), err)
+	default:
+		return file, nil
+	}
 }
 
 // resolveImport returns the declaration of name in an imported file, and the evaluator of that

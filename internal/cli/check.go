@@ -1,0 +1,153 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package cli
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/lint"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/workspace"
+)
+
+// runCheck runs the check command. It returns the exit status, or the reason why nothing can be
+// checked.
+func runCheck(args []string, stdout, stderr io.Writer) (int, error) {
+	var opts options
+
+	flags := opts.newFlagSet()
+	flags.Func("ignore", "", appendTo(&opts.ignore))
+	flags.BoolVar(&opts.strict, "strict", false, "")
+	formatName := flags.String("format", defaultFormat(), "")
+
+	if err := opts.parse(flags, args); err != nil {
+		return exitFailure, err
+	}
+
+	format, err := chooseFormat(*formatName, formatters)
+	if err != nil {
+		return exitFailure, err
+	}
+
+	ignored, err := parseRules(opts.ignore)
+	if err != nil {
+		return exitFailure, err
+	}
+
+	ws, r, err := opts.load(stderr)
+	if err != nil {
+		return exitFailure, err
+	}
+
+	findings, failure := lint.Run(ws, opts.environment)
+	if failure != nil {
+		return exitFailure, failure
+	}
+
+	findings = slices.DeleteFunc(findings, func(d *diag.Diagnostic) bool { return ignored[d.Rule] })
+	if err := format(stdout, findings, r.byName); err != nil {
+		return exitFailure, err
+	}
+
+	r.noteUnused(opts.paths, ws)
+	fmt.Fprintln(stderr, sanitize(summarize(ws, findings)))
+
+	if findings.HasErrors() || opts.strict && len(findings) > 0 {
+		return exitFindings, nil
+	}
+
+	return exitOK, nil
+}
+
+// parseRules returns the set of rule IDs in comma-separated lists, or an error for an unknown one.
+func parseRules(lists []string) (map[string]bool, error) {
+	ids := map[string]bool{}
+
+	for _, list := range lists {
+		for id := range strings.FieldsSeq(strings.ReplaceAll(list, ",", " ")) {
+			if err := checkRule(id); err != nil {
+				return nil, err
+			}
+
+			ids[id] = true
+		}
+	}
+
+	return ids, nil
+}
+
+func checkRule(id string) error {
+	if ids := lint.RuleIDs(); !slices.Contains(ids, id) {
+		return diag.Newf("There is no rule %s.", diag.Quote(id)).Suggest(id, ids)
+	}
+
+	return nil
+}
+
+// summarize says what was checked, what was not, and how many findings there are.
+func summarize(ws *workspace.Workspace, findings diag.Diagnostics) string {
+	var recipes, withoutModule int
+
+	for _, pack := range ws.Packs {
+		recipes += len(pack.Recipes)
+
+		for _, recipe := range pack.Recipes {
+			if recipe.Module == nil {
+				withoutModule++
+			}
+		}
+	}
+
+	checked := listCounts(
+		count{recipes, "recipe", ""},
+		count{len(ws.Environments), "environment", ""},
+	)
+	unchecked := listCounts(
+		count{withoutModule, "recipe module", " (see -module)"},
+	)
+
+	summary := "Checked " + count{len(ws.UsedFiles()), "file", ""}.String()
+	if checked != "" {
+		summary += " with " + checked
+	}
+
+	errs := len(findings.Errors())
+	summary += fmt.Sprintf(": %s, %s.", count{errs, "error", ""}, count{len(findings) - errs, "warning", ""})
+
+	if unchecked != "" {
+		summary += " Not checked: " + unchecked + "."
+	}
+
+	return summary
+}
+
+// A count is a number of things, such as "2 recipes", followed by a suffix.
+type count struct {
+	number       int
+	noun, suffix string
+}
+
+func (c count) String() string {
+	if c.number == 1 {
+		return "1 " + c.noun + c.suffix
+	}
+
+	return fmt.Sprintf("%d %ss%s", c.number, c.noun, c.suffix)
+}
+
+// listCounts joins the counts that are not zero as in a sentence.
+func listCounts(counts ...count) string {
+	var phrases []string
+
+	for _, c := range counts {
+		if c.number > 0 {
+			phrases = append(phrases, c.String())
+		}
+	}
+
+	return diag.List(phrases, "and")
+}
