@@ -43,20 +43,20 @@ func runCheck(args []string, stdout, stderr io.Writer) (int, error) {
 		return exitFailure, err
 	}
 
-	findings, failure := lint.Run(ws, opts.environment)
+	report, failure := lint.Run(ws, opts.environments...)
 	if failure != nil {
 		return exitFailure, failure
 	}
 
-	findings = slices.DeleteFunc(findings, func(d *diag.Diagnostic) bool { return ignored[d.Rule] })
+	findings := slices.DeleteFunc(report.Findings, func(d *diag.Diagnostic) bool { return ignored[d.Rule] })
 	if err := format(stdout, findings, r.byName); err != nil {
 		return exitFailure, err
 	}
 
 	r.noteUnused(opts.paths, ws)
-	fmt.Fprintln(stderr, sanitize(summarize(ws, findings)))
+	fmt.Fprintln(stderr, sanitize(summarize(ws, report.Resources, findings)))
 
-	if findings.HasErrors() || opts.strict && len(findings) > 0 {
+	if findings.HasErrors() || (opts.strict && len(findings) > 0) {
 		return exitFindings, nil
 	}
 
@@ -89,7 +89,7 @@ func checkRule(id string) error {
 }
 
 // summarize says what was checked, what was not, and how many findings there are.
-func summarize(ws *workspace.Workspace, findings diag.Diagnostics) string {
+func summarize(ws *workspace.Workspace, resources lint.ResourceCounts, findings diag.Diagnostics) string {
 	var recipes, withoutModule int
 
 	for _, pack := range ws.Packs {
@@ -105,8 +105,11 @@ func summarize(ws *workspace.Workspace, findings diag.Diagnostics) string {
 	checked := listCounts(
 		count{recipes, "recipe", ""},
 		count{len(ws.Environments), "environment", ""},
+		count{resources.Checked, "resource", ""},
 	)
 	unchecked := listCounts(
+		count{resources.Untyped, "resource", " without a manifest (see -types)"},
+		count{resources.Legacy, "resource", " of the older types Applications.*"},
 		count{withoutModule, "recipe module", " (see -module)"},
 	)
 

@@ -22,8 +22,8 @@ import (
 type options struct {
 	config
 
-	paths       []string
-	environment string
+	paths        []string
+	environments []string
 
 	// These are validated after parsing, because package flag would print an invalid value.
 	parameterArgs, moduleArgs []string
@@ -34,7 +34,7 @@ func (o *options) newFlagSet() *flag.FlagSet {
 	flags := flag.NewFlagSet("", flag.ContinueOnError)
 	flags.SetOutput(io.Discard)
 
-	flags.StringVar(&o.environment, "environment", "", "")
+	flags.Func("environment", "", appendTo(&o.environments))
 	flags.Func("parameter", "", appendTo(&o.parameterArgs))
 	flags.Func("module", "", appendTo(&o.moduleArgs))
 	flags.Func("types", "", appendTo(&o.types))
@@ -109,6 +109,7 @@ func (o *options) load(stderr io.Writer) (*workspace.Workspace, *reader, error) 
 
 	ws, invalid := workspace.Load(r.files, workspace.Options{
 		Parameters:         parameters,
+		OmitSecure:         true,
 		Modules:            modules,
 		AllowUnusedModules: isPartial && len(o.moduleArgs) == 0,
 		Types:              types,

@@ -4,8 +4,10 @@
 package cli
 
 import (
+	"cmp"
 	"io"
 
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/render"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
@@ -20,9 +22,14 @@ func runRender(args []string, stdout, stderr io.Writer) (int, error) {
 
 	flags := opts.newFlagSet()
 	formatName := flags.String("format", "yaml", "")
+	group := flags.String("resource-group", "", "")
 
 	if err := opts.parse(flags, args); err != nil {
 		return exitFailure, err
+	}
+
+	if len(opts.environments) > 1 {
+		return exitFailure, diag.Newf("The command render shows one deployment. Pass -environment only once.")
 	}
 
 	encode, err := chooseFormat(*formatName, encoders)
@@ -35,7 +42,7 @@ func runRender(args []string, stdout, stderr io.Writer) (int, error) {
 		return exitFailure, err
 	}
 
-	result := render.Application(ws, opts.environment)
+	result := render.Application(ws, render.Options{Environment: cmp.Or(opts.environments...), ResourceGroup: *group})
 	r.noteUnused(opts.paths, ws)
 
 	switch {
@@ -44,6 +51,17 @@ func runRender(args []string, stdout, stderr io.Writer) (int, error) {
 	case len(result.Obstacles) > 0:
 		return exitFailure, formatText(stderr, result.Errors(), r.byName)
 	default:
-		return exitOK, encode(stdout, result.Calls)
+		return exitOK, encode(stdout, withPlaceholders(result.Calls))
 	}
+}
+
+// withPlaceholders replaces each deferred value in v with its source code.
+func withPlaceholders(v value.Value) value.Value {
+	return value.Transform(v, func(_ *value.Path, leaf value.Value) value.Value {
+		if deferred, ok := leaf.(*value.Deferred); ok {
+			return value.String(deferred.Source)
+		}
+
+		return nil
+	})
 }

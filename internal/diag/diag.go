@@ -53,6 +53,9 @@ type Diagnostic struct {
 	// Path is the parameter or argument that the problem concerns.
 	Path *value.Path
 
+	// Environments names the environments in which the problem occurs, if it does not occur in all.
+	Environments []string
+
 	// Excerpt is the source code to show with the message.
 	Excerpt Excerpt
 
@@ -121,6 +124,10 @@ func (d *Diagnostic) Location() string {
 // Text returns the message, followed by any advice and suggestion.
 func (d *Diagnostic) Text() string {
 	text := join(" ", d.Message, d.Advice)
+
+	if len(d.Environments) > 0 {
+		text += " This applies only in " + QuotedList(d.Environments, "and") + "."
+	}
 
 	switch {
 	case d.Suggestion == "":

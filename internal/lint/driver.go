@@ -4,6 +4,7 @@
 package lint
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -12,40 +13,100 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/workspace"
 )
 
-// Run applies all rules to a workspace, and returns the findings sorted by position.
+// A Report is the result of [Run].
+type Report struct {
+	// Findings is sorted by position.
+	Findings diag.Diagnostics
+
+	Resources ResourceCounts
+}
+
+// ResourceCounts holds the numbers of resource declarations in the applications of a workspace.
+type ResourceCounts struct {
+	Checked int // validated against a manifest
+	Untyped int // not validated, because their type has no manifest
+	Legacy  int // not validated, because their type is one of Applications.*
+}
+
+// Run applies all rules to a workspace.
 //
-// environment is the name, symbol or ID of the environment whose recipes to check. If it is "",
-// each pack is checked on its own and with each environment that uses it. Run returns an error if
-// the environment does not exist, or if there is nothing to check.
-func Run(ws *workspace.Workspace, environment string) (diag.Diagnostics, *diag.Diagnostic) {
-	m, err := newModel(ws, environment)
+// environments holds the names, addresses or IDs of the environments to check; "" is ignored. If
+// there are none, each pack is checked on its own and with each environment that uses it. Run
+// returns an error if an environment does not exist, or if there is nothing to check.
+func Run(ws *workspace.Workspace, environments ...string) (Report, *diag.Diagnostic) {
+	environments = slices.DeleteFunc(slices.Clone(environments), func(name string) bool { return name == "" })
+
+	m, err := newModel(ws, environments)
 	if err != nil {
-		return nil, err
+		return Report{}, err
 	}
 
 	findings, err := runRules(m)
 	if err != nil {
-		return nil, err
+		return Report{}, err
 	}
 
-	checksOnlyTypes := environment == "" && !ws.DeclaresPacks() && len(ws.Types.Names()) > 0
-	if len(m.recipes) == 0 && len(findings) == 0 && !checksOnlyTypes {
-		return nil, ws.NoRecipesError(environment)
+	report := Report{Resources: ResourceCounts{
+		Checked: len(m.applications.Checked),
+		Untyped: len(m.applications.Untyped),
+		Legacy:  len(m.applications.Legacy),
+	}}
+
+	checksOnlyTypes := len(environments) == 0 && !ws.DeclaresPacks() && len(ws.Types.Names()) > 0
+	if len(m.recipes)+len(findings)+report.Resources.Checked == 0 && !checksOnlyTypes {
+		if report.Resources.Legacy > 0 {
+			return Report{}, diag.Newf(
+				"The files use only the older resource types Applications.*, which are not checked.")
+		}
+
+		return Report{}, ws.NoRecipesError(cmp.Or(environments...))
 	}
 
 	findings = dropSymptoms(findings)
 	findings = dropSuperseded(findings)
 	findings = dropForOtherTypes(findings, m)
 	findings = dropRepeated(findings)
+	findings = slices.DeleteFunc(findings, func(f finding) bool { return f.isSuppressed(ws) })
 
-	var diags diag.Diagnostics
-	for _, f := range findings {
-		if !f.isSuppressed(ws) {
-			diags = append(diags, f.Diagnostic)
+	report.Findings = mergeEnvironments(findings, m).SortedUnique()
+
+	return report, nil
+}
+
+// mergeEnvironments returns each distinct finding once. One that occurs in only some of the
+// environments that use its recipe names them.
+func mergeEnvironments(findings []finding, m *model) diag.Diagnostics {
+	users := map[diag.Range]map[string]bool{} // the names of the environments that use each recipe
+
+	for _, r := range m.recipes {
+		if users[r.Definition.Key] == nil {
+			users[r.Definition.Key] = map[string]bool{}
+		}
+
+		if r.Environment.Name != "" {
+			users[r.Definition.Key][r.Environment.Name] = true
 		}
 	}
 
-	return diags.SortedUnique(), nil
+	var tally diag.Tally
+
+	totals := map[*diag.Diagnostic]int{}
+
+	for _, f := range findings {
+		environment := ""
+		if f.recipe != nil {
+			environment, totals[f.Diagnostic] = f.recipe.Environment.Name, len(users[f.recipe.Definition.Key])
+		}
+
+		tally.Add(f.Diagnostic, environment)
+	}
+
+	var merged diag.Diagnostics
+	for _, d := range tally.Diagnostics() {
+		merged = append(merged, tally.Qualify(d, totals[d]))
+	}
+
+	return merged
 }
 
 // A finding is a diagnostic with what the driver needs to know about it.

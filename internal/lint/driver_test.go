@@ -4,6 +4,7 @@
 package lint_test
 
 import (
+	"io/fs"
 	"slices"
 	"testing"
 
@@ -46,6 +47,7 @@ func load(t failer, options value.Map, inputs map[string]string) *workspace.Work
 	ws, err := workspace.Load(fixture.Files(inputs), workspace.Options{
 		Parameters: value.MapOf(options["parameters"]),
 		Modules:    modules,
+		Open:       func(string) (*source.File, error) { return nil, fs.ErrNotExist },
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -56,7 +58,8 @@ func load(t failer, options value.Map, inputs map[string]string) *workspace.Work
 
 func TestFixtures(t *testing.T) {
 	fixture.Run(t, allFixtures, func(t *testing.T, c *fixture.Case) {
-		findings, err := lint.Run(load(t, c.Options, c.Inputs), c.Option("environment"))
+		report, err := lint.Run(load(t, c.Options, c.Inputs), c.Option("environment"))
+		findings := report.Findings
 
 		c.Check(t, "findings", fixture.Lines(findings...))
 		c.Check(t, "error", fixture.Lines(err))
@@ -73,9 +76,10 @@ func TestFixtures(t *testing.T) {
 func TestMistakesOfRenderingAreReported(t *testing.T) {
 	fixture.Run(t, "../render/testdata/applications/*.txtar", func(t *testing.T, c *fixture.Case) {
 		ws := load(t, c.Options, c.Inputs)
-		findings, _ := lint.Run(ws, c.Option("environment"))
+		report, _ := lint.Run(ws, c.Option("environment"))
+		findings := report.Findings
 
-		for _, mistake := range render.Application(ws, c.Option("environment")).Mistakes {
+		for _, mistake := range render.Application(ws, render.Options{Environment: c.Option("environment")}).Mistakes {
 			// The root cause of a failing recipe is reported in the pack instead.
 			reported := slices.ContainsFunc(findings.Errors(), func(d *diag.Diagnostic) bool {
 				return d.Range == mistake.Range || d.Path != nil && d.Path.String() == mistake.Path.String()
@@ -102,7 +106,8 @@ func FuzzRun(f *testing.F) {
 			return
 		}
 
-		findings, err := lint.Run(ws, "")
+		report, err := lint.Run(ws, "")
+		findings := report.Findings
 		if err != nil && err.Cause != nil {
 			t.Errorf("no rule claims: %s", err)
 		}

@@ -37,6 +37,9 @@ type model struct {
 	templates   []*template
 	expressions []*expression
 
+	// applications is the result of rendering the applications.
+	applications *render.Report
+
 	// problems lists the diagnostics from loading and rendering. See [Rule.Causes].
 	problems []problem
 }
@@ -110,15 +113,20 @@ type outcome struct {
 	value      value.Value // see [render.Assignment.Evaluate]
 }
 
-func newModel(ws *workspace.Workspace, selector string) (*model, *diag.Diagnostic) {
-	environments, err := environmentsToCheck(ws, selector)
+func newModel(ws *workspace.Workspace, selectors []string) (*model, *diag.Diagnostic) {
+	environments, err := environmentsToCheck(ws, selectors)
 	if err != nil {
 		return nil, err
 	}
 
-	m := &model{ws: ws, environments: environments}
+	applications, err := render.Check(ws, selectors...)
+	if err != nil {
+		return nil, err
+	}
+
+	m := &model{ws: ws, environments: environments, applications: applications}
 	m.addProblems(ws.Diagnostics)
-	m.addProblems(render.Application(ws, selector).Mistakes)
+	m.addProblems(applications.Diagnostics)
 
 	for _, environment := range environments {
 		recipes, diags := environment.Recipes()
@@ -132,17 +140,22 @@ func newModel(ws *workspace.Workspace, selector string) (*model, *diag.Diagnosti
 	return m, nil
 }
 
-func environmentsToCheck(ws *workspace.Workspace, selector string) ([]*workspace.Environment, *diag.Diagnostic) {
-	if selector != "" {
+func environmentsToCheck(ws *workspace.Workspace, selectors []string) ([]*workspace.Environment, *diag.Diagnostic) {
+	var environments []*workspace.Environment
+
+	for _, selector := range selectors {
 		selected, err := ws.Select(selector)
 		if err != nil {
 			return nil, err
 		}
 
-		return []*workspace.Environment{selected}, nil
+		environments = append(environments, selected...)
 	}
 
-	var environments []*workspace.Environment
+	if len(environments) > 0 {
+		return environments, nil
+	}
+
 	for _, pack := range ws.Packs {
 		environments = append(environments, &workspace.Environment{Packs: []*workspace.Pack{pack}})
 	}

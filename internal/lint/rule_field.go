@@ -145,6 +145,9 @@ var (
 	// ociRegistry matches the hosts on which Bicep modules are commonly published.
 	ociRegistry = regexp.MustCompile(`^(mcr\.microsoft\.com|ghcr\.io|[\w-]+\.azurecr\.io)/`)
 
+	// barePath matches a relative path that has too few segments to be a registry address.
+	barePath = regexp.MustCompile(`^[\w-]+/[\w-]+/?(:[\w.-]+)?$`)
+
 	// terraformModule matches a Git source, or a registry address that ends with a common provider.
 	terraformModule = regexp.MustCompile(`^git::|^[\w-]+/[\w-]+/(aws|azurerm|azapi|google|kubernetes|helm)(:[\w.-]+)?$`)
 )
@@ -163,6 +166,9 @@ func describeInvalidSource(kind module.Language, address string) string {
 			"Publish it to a registry, or for Terraform to a git repository."
 	case kind == module.Terraform && ociRegistry.MatchString(address):
 		return `This "source" is in a registry of Bicep modules, but the "kind" is "terraform".`
+	case kind == module.Terraform && barePath.MatchString(address):
+		return `Terraform rejects this "source", and Radius cannot read a module from a local path. ` +
+			`Write a registry address, such as "acme/redis/aws:1.0.0", or a URL that starts with "git::".`
 	case kind != module.Bicep:
 		return ""
 	case terraformModule.MatchString(address):

@@ -6,14 +6,13 @@ package lint
 import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/eval"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/render"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/resourcetype"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/workspace"
 )
 
-// Rules about files, resource types and applications. Loading and rendering detect these problems,
-// because they cannot proceed past them.
+// Rules about files and resource types. Loading and rendering detect these problems, because they
+// cannot proceed past them.
 
 func init() {
 	register(
@@ -26,8 +25,9 @@ func init() {
 		&Rule{
 			ID:       "duplicate",
 			Severity: diag.Error,
-			Doc:      "An environment has two recipes for one resource type, or two manifests define the same type.",
-			Causes:   []error{workspace.ErrDuplicateRecipe, resourcetype.ErrDuplicate},
+			Doc: "An environment has two recipes for one resource type, or a name refers to two different types, " +
+				"packs or environments that are equally near.",
+			Causes: []error{workspace.ErrDuplicate, resourcetype.ErrDuplicate},
 		},
 		&Rule{
 			ID:       "invalid-type",
@@ -40,20 +40,6 @@ func init() {
 			Severity: diag.Warning,
 			Doc:      "The `required` list of a schema names a property that the schema does not declare.",
 			Causes:   []error{resourcetype.ErrUndeclaredRequired},
-		},
-		&Rule{
-			ID:       "invalid-resource",
-			Severity: diag.Error,
-			Doc:      "A resource of an application does not match its type, or has no recipe.",
-			Causes:   []error{render.ErrInvalidResource},
-		},
-		&Rule{
-			ID:       "recipe-fails",
-			Severity: diag.Error,
-			Doc: "A recipe parameter cannot be resolved for one resource of an application, " +
-				"usually because the resource lacks a property or a connection that the recipe reads.",
-			Causes:  []error{render.ErrRecipeFails},
-			Symptom: true,
 		},
 	)
 }

@@ -6,16 +6,17 @@ package lint
 import (
 	"iter"
 	"slices"
+	"strings"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/module"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/render"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/resourcetype"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/workspace"
 )
 
-// Rules that compare a recipe with the interface of its module. They apply only to the modules that
+// Rules that compare a recipe with the interface of its module. Most apply only to the modules that
 // the user passes.
 
 func init() {
@@ -29,14 +30,22 @@ func init() {
 		&Rule{
 			ID:       "invalid-input",
 			Severity: diag.Error,
-			Doc: "For some resource, a parameter has the wrong type for its module, or is not one of the " +
-				"allowed values. Nested values are not validated. Requires the module.",
-			Run: eachRecipeWithModule(checkInputValues),
+			Doc: "For some resource, a parameter violates a type, a limit, the allowed values or a `validation` " +
+				"block of its module. That requires the module. In any Terraform recipe, the rule also reports an " +
+				"unescaped `${` or `%{` that Terraform fails on.",
+			Run: inSequence(eachRecipeWithModule(checkInputValues), eachRecipe(checkTerraformTemplates)),
+		},
+		&Rule{
+			ID:       "input-case",
+			Severity: diag.Warning,
+			Doc: "For some resource, a parameter differs only in case from a value that its Bicep module allows. " +
+				"The deployment engine may reject it. Requires the module.",
+			Run: eachRecipeWithModule(checkInputCase),
 		},
 		&Rule{
 			ID:       "missing-input",
 			Severity: diag.Warning,
-			Doc: "Neither the pack nor an environment sets a required input of the module, " +
+			Doc: "A required input of the module is set neither by the pack nor by the environment that uses it, " +
 				"so a deployment fails unless the developer sets it. Requires the module.",
 			Run: eachRecipeWithModule(checkRequiredInputs),
 		},
@@ -72,69 +81,113 @@ func checkInputNames(pass *Pass, r *recipe) {
 }
 
 func checkInputValues(pass *Pass, r *recipe) {
-	for name, parameter := range r.Parameters.Fields() {
+	reportViolations(pass, r, func(violation resourcetype.Violation) bool { return !violation.OnlyCase })
+}
+
+func checkInputCase(pass *Pass, r *recipe) {
+	if r.Module.Language == module.Bicep {
+		reportViolations(pass, r, func(violation resourcetype.Violation) bool { return violation.OnlyCase })
+	}
+}
+
+// reportViolations reports the first relevant violation of each parameter.
+func reportViolations(pass *Pass, r *recipe, isRelevant func(resourcetype.Violation) bool) {
+	for _, name := range r.Parameters.Keys() {
 		input := r.Module.Input(name)
 		if input == nil {
 			continue
 		}
 
-		for label, v := range possibleValues(r, parameter.Value) {
-			violation := input.Validate(v)
-			if violation == nil {
-				continue
+		for label, v := range possibleValues(r, name) {
+			violations := input.Validate(v)
+
+			if i := slices.IndexFunc(violations, isRelevant); i >= 0 {
+				at := r.atParameter(name, violations[i].Path)
+				pass.reportf(at, "%s", violations[i].Describe(subjectWith(label))).Suggestion = violations[i].Suggestion
+
+				break
 			}
-
-			subject := "This"
-			if label != "" {
-				subject = "With " + label + ", this"
-			}
-
-			d := pass.reportf(r.atValue(parameter, value.PathOf(name)), "%s", violation.Describe(subject))
-			d.Suggestion = violation.Suggestion
-
-			break
 		}
 	}
 }
 
-// possibleValues yields what a parameter can become, each with the label of the assignment that
-// leads to it, if any. A value of which only the kind is certain is unknown.
-func possibleValues(r *recipe, parameter value.Value) iter.Seq2[string, value.Value] {
-	return func(yield func(string, value.Value) bool) {
-		switch t := render.Scan(parameter); {
-		case len(t.Expressions) == 0:
-			if value.IsKnown(parameter) {
-				yield("", parameter)
+// atParameter returns the site of a value inside a parameter. A directive above the parameter
+// applies to it.
+func (r *recipe) atParameter(name string, inner *value.Path) site {
+	parameter := r.Parameters.Get(name)
+
+	at := r.atValue(parameter.At(inner), value.PathOf(name).Join(inner))
+	at.key = parameter.Key
+
+	return at
+}
+
+// subjectWith returns the start of a message about a value under the labeled assignment.
+func subjectWith(label string) string {
+	if label == "" {
+		return "This"
+	}
+
+	return "With " + label + ", this"
+}
+
+func checkTerraformTemplates(pass *Pass, r *recipe) {
+	if r.Kind != module.Terraform {
+		return
+	}
+
+	for _, name := range r.Parameters.Keys() {
+		if !mayHaveTemplate(r, name) {
+			continue
+		}
+
+		for label, v := range possibleValues(r, name) {
+			if inner, opening := findFailingTemplate(v); opening != "" {
+				pass.reportf(r.atParameter(name, inner),
+					"%s contains %q, which Terraform evaluates as a template and fails on. Write %q to escape it.",
+					subjectWith(label), opening, opening[:1]+opening)
+
+				break
 			}
-		case r.TakesContext() || !t.IsParsed(): // other rules report these
-		case !t.IsSingleExpression():
-			yield("", value.UnknownOf(value.KindString))
-		default:
-			yieldResults(r, t.Expressions[0].Root, yield)
 		}
 	}
 }
 
-func yieldResults(r *recipe, root paramresolver.Node, yield func(string, value.Value) bool) {
-	for _, branch := range paramresolver.Branches(root) {
-		schema := render.SchemaOf(r.schema, branch)
+// mayHaveTemplate reports whether the values of a parameter are worth searching for templates. They
+// are not if a ${name} was meant for Bicep, which another rule reports.
+func mayHaveTemplate(r *recipe, name string) bool {
+	found := false
 
-		// Negating an enum makes it a condition, so that each of its members is tried.
-		roots := []paramresolver.Node{root}
-		if len(schema.Enum) > 0 {
-			roots = append(roots, &paramresolver.Not{Operand: branch})
+	for _, text := range stringsIn(r.Parameters.Get(name).Value) {
+		found = found || strings.ContainsAny(text.Masked(), "$%")
+	}
+
+	isBroken := func(t *template) bool { return t.isBroken() && t.path.Root() == name }
+
+	return found && !slices.ContainsFunc(r.templates, isBroken)
+}
+
+// findFailingTemplate returns the first [module.FailingTemplate] in v, and its path.
+func findFailingTemplate(v value.Value) (*value.Path, string) {
+	for path, text := range stringsIn(v) {
+		if opening := module.FailingTemplate(text); opening != "" {
+			return path, opening
 		}
+	}
 
-		for _, o := range outcomesOf(render.NewSpace(r.schema, maxCombinations, roots...), root) {
-			if o.branch != branch {
-				continue
+	return nil, ""
+}
+
+// stringsIn yields the keys and the known or partial strings in v.
+func stringsIn(v value.Value) iter.Seq2[*value.Path, value.Text] {
+	return func(yield func(*value.Path, value.Text) bool) {
+		for path, element := range value.Walk(v) {
+			hasKey := path != nil && !path.IsIndex
+			if hasKey && !yield(path, value.Text{Source: path.Key}) {
+				return
 			}
 
-			if !value.IsKnown(o.value) {
-				o.value = value.UnknownOf(schema.Kind)
-			}
-
-			if !yield(o.assignment.Label(), o.value) {
+			if text, ok := value.TextOf(element); ok && !yield(path, text) {
 				return
 			}
 		}
@@ -142,13 +195,25 @@ func yieldResults(r *recipe, root paramresolver.Node, yield func(string, value.V
 }
 
 func checkRequiredInputs(pass *Pass, r *recipe) {
-	if value.IsOpen(r.Parameters.Value) {
-		return
+	sources := []source.Node{r.Parameters}
+
+	// A pack may leave inputs to its environments. Each one that is known to use the pack is
+	// checked on its own, and any other may use it.
+	if !r.Environment.Range.IsValid() {
+		if slices.ContainsFunc(pass.ws.Environments, r.sharesPackWith) {
+			return
+		}
+
+		sources = append(sources, pass.ws.Overrides(r.Type)...)
 	}
 
 	isSet := map[*module.Input]bool{}
 
-	for _, parameters := range append([]source.Node{r.Parameters}, pass.ws.Overrides(r.Type)...) {
+	for _, parameters := range sources {
+		if !value.IsKnown(parameters.Value) || value.IsOpen(parameters.Value) {
+			return
+		}
+
 		for _, name := range parameters.Keys() {
 			isSet[r.Module.Input(name)] = true
 		}
@@ -168,6 +233,13 @@ func checkRequiredInputs(pass *Pass, r *recipe) {
 		pass.reportf(r.atType(), "The module requires %s, which neither pack nor environment sets. "+
 			"Without it, the deployment fails.", diag.QuotedList(missing, "and"))
 	}
+}
+
+// sharesPackWith reports whether another environment has a pack of the recipe's environment.
+func (r *recipe) sharesPackWith(other *workspace.Environment) bool {
+	return slices.ContainsFunc(r.Environment.Packs, func(pack *workspace.Pack) bool {
+		return slices.Contains(other.Packs, pack)
+	})
 }
 
 // checkModuleOutputs anticipates the validation in pkg/recipes/util/outputs.go of Radius.

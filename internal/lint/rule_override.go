@@ -54,7 +54,11 @@ func checkOverriddenTypes(pass *Pass) {
 		types := typesByEnvironment[environment] // sorted, like the recipes
 
 		for name, parameters := range environment.RecipeParameters().Fields() {
-			if _, hasRecipe := slices.BinarySearch(types, name); hasRecipe {
+			_, hasRecipe := slices.BinarySearch(types, name)
+			_, isSpelledAsInPack := slices.BinarySearch(pass.ws.RecipeTypes(), name)
+			mayGetRecipe := isSpelledAsInPack && len(pass.ws.UnattachedPacks(name)) > 0
+
+			if hasRecipe || mayGetRecipe {
 				continue
 			}
 

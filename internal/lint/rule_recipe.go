@@ -5,6 +5,7 @@ package lint
 
 import (
 	"cmp"
+	"fmt"
 	"path"
 	"slices"
 	"strings"
@@ -16,6 +17,7 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/render"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/resourcetype"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/workspace"
 )
 
 // Rules about a recipe as a whole.
@@ -25,8 +27,8 @@ func init() {
 		&Rule{
 			ID:       "unknown-type",
 			Severity: diag.Warning,
-			Doc:      "No manifest defines the type of a recipe, so its properties and outputs are not checked.",
-			Run:      eachRecipe(checkTypeKnown),
+			Doc:      "No manifest defines the type of a recipe or a resource, so its properties are not checked.",
+			Run:      checkTypesKnown,
 		},
 		&Rule{
 			ID:       "wrapped-recipe",
@@ -49,22 +51,69 @@ func (r *recipe) withExpressions() []*template {
 	return slices.DeleteFunc(slices.Clone(r.templates), func(t *template) bool { return len(t.Expressions) == 0 })
 }
 
-func checkTypeKnown(pass *Pass, r *recipe) {
-	if pass.ws.Types.Has(r.Type) {
-		return
+// checkTypesKnown reports each type without a manifest once: at its first recipe that needs the
+// schema, or else at its first resource.
+func checkTypesKnown(pass *Pass) {
+	resources := map[string]int{}
+	for _, resource := range pass.applications.Untyped {
+		resources[strings.ToLower(resource.Type.Name)]++
 	}
 
-	// The author may have added an API version, or used the wrong namespace.
-	name, _, _ := strings.Cut(r.Type, "@")
+	reported := map[string]bool{}
+
+	report := func(at site, suggestion string) {
+		key := strings.ToLower(at.resourceType)
+		if reported[key] {
+			return
+		}
+
+		reported[key] = true
+
+		d := pass.reportf(at, "No manifest describes this type, so %s.", describeUnchecked(resources[key]))
+		d.Suggestion = suggestion
+		d.OrAdvise(manifestAdvice(at.resourceType))
+	}
+
 	known := pass.ws.Types.Names()
-	similar := cmp.Or(diag.Closest(name, known), diag.Closest(path.Base(name), known))
 
-	needsSchema := len(r.withExpressions()) > 0 || len(r.Outputs().Keys()) > 0
-	if needsSchema || similar != "" {
-		d := pass.reportf(r.atType(),
-			"No manifest describes this type, so only the expressions themselves are checked.")
-		d.Suggestion = similar
+	for _, r := range pass.recipes {
+		if pass.ws.Types.Has(r.Type) {
+			continue
+		}
+
+		// The author may have added an API version, or used the wrong namespace.
+		name, _, _ := strings.Cut(r.Type, "@")
+		similar := cmp.Or(diag.Closest(name, known), diag.Closest(path.Base(name), known))
+
+		needsSchema := len(r.withExpressions()) > 0 || len(r.Outputs().Keys()) > 0
+		if needsSchema || similar != "" {
+			report(site{rng: r.Definition.Key, resourceType: r.Type}, similar)
+		}
 	}
+
+	for _, resource := range pass.applications.Untyped {
+		report(site{rng: resource.Type.Range, resourceType: resource.Type.Name}, "")
+	}
+}
+
+func describeUnchecked(resources int) string {
+	switch resources {
+	case 0:
+		return "only the expressions themselves are checked"
+	case 1:
+		return "1 resource is not checked"
+	default:
+		return fmt.Sprintf("%d resources are not checked", resources)
+	}
+}
+
+func manifestAdvice(resourceType string) string {
+	if workspace.IsOfficialType(resourceType) {
+		return "Clone https://github.com/radius-project/resource-types-contrib, and pass its manifests " +
+			"(on the command line, with -types)."
+	}
+
+	return "Pass its manifest too."
 }
 
 func checkWrapped(pass *Pass, r *recipe) {

@@ -24,7 +24,8 @@ func TestEveryRuleIsTriggeredByItsFixture(t *testing.T) {
 		t.Run(rule.ID, func(t *testing.T) {
 			c := fixture.Load(t, "testdata/rules/"+rule.ID+".txtar")[0]
 
-			findings, err := lint.Run(load(t, c.Options, c.Inputs), c.Option("environment"))
+			report, err := lint.Run(load(t, c.Options, c.Inputs), c.Option("environment"))
+			findings := report.Findings
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -106,7 +107,8 @@ resource pack 'Radius.Core/recipePacks@1' = { name: 'pack', properties: { recipe
 func lintParameter(t failer, ws *workspace.Workspace) diag.Diagnostics {
 	t.Helper()
 
-	findings, err := lint.Run(ws, "")
+	report, err := lint.Run(ws, "")
+	findings := report.Findings
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -25,7 +25,8 @@ import (
 func TestCommentsOnlyMoveFindings(t *testing.T) {
 	fixture.Run(t, allFixtures, func(t *testing.T, c *fixture.Case) {
 		run := func(t failer, inputs map[string]string) string {
-			findings, err := lint.Run(load(t, c.Options, inputs), c.Option("environment"))
+			report, err := lint.Run(load(t, c.Options, inputs), c.Option("environment"))
+			findings := report.Findings
 			return fixture.Lines(append(findings, err)...)
 		}
 

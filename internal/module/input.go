@@ -5,7 +5,6 @@ package module
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/resourcetype"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
@@ -16,46 +15,22 @@ type Input struct {
 	// Required reports whether a recipe parameter must set the input.
 	Required bool
 
-	language Language
-	schema   resourcetype.Schema
+	// Exactly one of these is set, depending on the language.
+	schema   *resourcetype.Schema
+	variable *variable
 }
 
-// Validate checks the outermost type of v and, ignoring case, the allowed values. Of an unknown or
-// deferred value it checks only the kind. It accepts null, which Radius does not pass to a module.
-// It returns nil if it finds no violation.
-func (in *Input) Validate(v value.Value) *resourcetype.Violation {
-	if value.IsNull(v) || v.Kind() == value.KindAny {
+// Validate returns the reasons for which the module rejects v, whatever its deferred parts turn out
+// to be. It accepts null, which Radius does not pass to a module. For that reason, the "nullable"
+// argument of a Terraform variable makes no difference.
+func (in *Input) Validate(v value.Value) []resourcetype.Violation {
+	switch {
+	case value.IsNull(v):
 		return nil
-	}
-
-	if in.language == Terraform && isConvertible(v, in.schema.Kind) {
-		return nil
-	}
-
-	for _, allowed := range in.schema.Enum {
-		if strings.EqualFold(value.Format(allowed), value.Format(v)) {
-			return nil
-		}
-	}
-
-	return in.schema.Match(v)
-}
-
-// isConvertible reports whether Terraform may be able to convert v to another primitive kind.
-func isConvertible(v value.Value, to value.Kind) bool {
-	if v.Kind() != value.KindString {
-		return to == value.KindString && !v.Kind().IsCollection()
-	}
-
-	text, known := v.(value.String)
-
-	switch to {
-	case value.KindNumber:
-		_, isNumber := value.ParseNumber(string(text))
-		return !known || isNumber
-	case value.KindBool:
-		return !known || slices.Contains([]value.String{"true", "false", "1", "0"}, text)
+	case in.variable != nil:
+		return in.variable.validate(v)
 	default:
-		return false
+		isAccepted := func(violation resourcetype.Violation) bool { return !violation.IsRejected() }
+		return slices.DeleteFunc(in.schema.Validate(v, resourcetype.NullIsAbsent), isAccepted)
 	}
 }

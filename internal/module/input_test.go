@@ -4,8 +4,12 @@
 package module_test
 
 import (
+	"fmt"
+	"slices"
+	"strings"
 	"testing"
 
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/fixture"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/module"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
@@ -29,7 +33,7 @@ func TestInputValidate(t *testing.T) {
 
 	bicep := parse(t, source.NewFile("", bicepModule))
 	terraform := parse(t, source.NewFile("", terraformModule))
-	unknownNumber, unknownString := value.UnknownOf(value.KindNumber), value.UnknownOf(value.KindString)
+	deferredNumber, deferredString := &value.Deferred{Type: value.KindNumber}, &value.Deferred{Type: value.KindString}
 
 	tests := []struct {
 		name             string
@@ -41,15 +45,15 @@ func TestInputValidate(t *testing.T) {
 		{"name", value.Bool(true), "a string, not a bool", ""},
 		{"name", value.List{}, "a string, not a list", "a string, not a list"},
 		{"name", value.Null{}, "", ""},
-		{"name", unknownNumber, "a string, not a number", ""},
+		{"name", deferredNumber, "a string, not a number", ""},
 		{"name", value.UnknownOf(value.KindAny), "", ""},
 		{"count", value.String("32"), "an integer, not a string", ""},
 		{"count", value.String("abc"), "an integer, not a string", "a number, not a string"},
 		{"count", value.String(""), "an integer, not a string", "a number, not a string"},
 		{"count", value.Float(1.5), "an integer", ""},
 		{"count", value.Bool(true), "an integer, not a bool", "a number, not a bool"},
-		{"count", unknownNumber, "", ""},
-		{"count", unknownString, "an integer, not a string", ""},
+		{"count", deferredNumber, "", ""},
+		{"count", deferredString, "an integer, not a string", ""},
 		{"count", &value.Deferred{Source: "${subnet.size}"}, "", ""},
 		{"isPublic", value.String("true"), "true or false, not a string", ""},
 		{"isPublic", value.String("yes"), "true or false, not a string", "true or false, not a string"},
@@ -57,9 +61,8 @@ func TestInputValidate(t *testing.T) {
 		{"zones", value.List{value.Int(1)}, "", ""},
 		{"zones", value.String("1"), "a list, not a string", "a list, not a string"},
 		{"zones", value.Map{}, "a list, not an object", "a list, not an object"},
-		{"zones", unknownString, "a list, not a string", "a list, not a string"},
-		{"sku", value.String("b1"), "", undeclared}, // Azure ignores the case of values
-		{"sku", unknownString, "", undeclared},
+		{"zones", deferredString, "a list, not a string", "a list, not a string"},
+		{"sku", deferredString, "", undeclared},
 		{"sku", value.String("B3"), `"B1", "B2", "S3" or one of 10 others`, undeclared},
 	}
 
@@ -68,8 +71,8 @@ func TestInputValidate(t *testing.T) {
 			got := ""
 			if input := m.Input(test.name); input == nil {
 				got = undeclared
-			} else if violation := input.Validate(test.v); violation != nil {
-				got = violation.Expected
+			} else if violations := input.Validate(test.v); len(violations) > 0 {
+				got = violations[0].Expected
 			}
 
 			if got != want {
@@ -77,4 +80,28 @@ func TestInputValidate(t *testing.T) {
 			}
 		}
 	}
+}
+
+// TestValidateValues validates each line of the file "values": an input, and its value in JSON.
+func TestValidateValues(t *testing.T) {
+	fixture.Run(t, "testdata/values/*.txtar", func(t *testing.T, c *fixture.Case) {
+		isValues := func(file *source.File) bool { return file.Name == "values" }
+
+		files := c.Files()
+		values := files[slices.IndexFunc(files, isValues)]
+		m := parse(t, slices.DeleteFunc(files, isValues)...)
+
+		var b strings.Builder
+
+		for line := range strings.Lines(values.Text) {
+			b.WriteString(line)
+
+			name, code, _ := strings.Cut(line, " ")
+			for _, violation := range m.Input(name).Validate(fixture.Value(t, code)) {
+				fmt.Fprintf(&b, "  %s\n", violation.Describe(value.PathOf(name).Join(violation.Path).String()))
+			}
+		}
+
+		c.Check(t, "violations", b.String())
+	})
 }

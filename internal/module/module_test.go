@@ -50,12 +50,12 @@ func describe(input *module.Input) string {
 	var constraints []string
 
 	for _, probe := range []value.Value{value.Map{}, value.List{}, value.Float(0.5), value.Int(99), value.String("?")} {
-		violation := input.Validate(probe)
-		if violation == nil {
+		violations := input.Validate(probe)
+		if len(violations) == 0 || violations[0].Path != nil {
 			continue
 		}
 
-		constraint := strings.TrimSuffix(violation.Expected, ", not "+diag.KindName(probe.Kind()))
+		constraint := strings.TrimSuffix(violations[0].Expected, ", not "+diag.KindName(probe.Kind()))
 		if !slices.Contains(constraints, constraint) {
 			constraints = append(constraints, constraint)
 		}
@@ -91,6 +91,23 @@ func TestParseErrors(t *testing.T) {
 		_, err := module.Parse([]*source.File{source.NewFile("f", test.contents)})
 		if err == nil || err.Error() != test.want {
 			t.Errorf("Parse(%q) returns the error %v, want %s", test.contents, err, test.want)
+		}
+	}
+}
+
+func TestExtensionDecidesLanguage(t *testing.T) {
+	// This is valid in both languages.
+	if m := parse(t, source.NewFile("main.bicep", "param settings {}")); m.Input("settings") == nil {
+		t.Errorf("got the inputs %q, want settings", m.InputNames())
+	}
+}
+
+func TestInputPrefersExactName(t *testing.T) {
+	m := parse(t, source.NewFile("main.bicep", "param sku string\nparam Sku int"))
+
+	for parameter, want := range map[string]string{"sku": "sku", "Sku": "Sku", "SKU": "Sku"} {
+		if m.Input(parameter) != m.Inputs[want] {
+			t.Errorf("Input(%q) is not the input %q", parameter, want)
 		}
 	}
 }

@@ -30,7 +30,7 @@ func (d *contextDataSource) Schema(_ context.Context, _ datasource.SchemaRequest
 			Optional: true,
 			MarkdownDescription: "The properties that the developer sets on the resource, such as " +
 				"`{ size = \"S\" }`. They get the defaults of `resource_types`, and are validated as Radius " +
-				"validates them, except for ranges, patterns and lengths.",
+				"validates them, except for `format` and `multipleOf`.",
 		},
 		"connections": schema.DynamicAttribute{
 			Optional: true,

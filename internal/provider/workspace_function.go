@@ -14,6 +14,7 @@ import (
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/module"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/render"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/workspace"
 )
@@ -32,8 +33,11 @@ type workspaceFunction struct {
 	// whole result unknown.
 	partial bool
 
+	// omitSecure is [workspace.Options.OmitSecure].
+	omitSecure bool
+
 	// compute returns the result, or the errors in the files that prevent one.
-	compute func(ws *workspace.Workspace, environment string) (attr.Value, diag.Diagnostics)
+	compute func(ws *workspace.Workspace, options render.Options) (attr.Value, diag.Diagnostics)
 }
 
 func (f *workspaceFunction) Metadata(_ context.Context, _ function.MetadataRequest, resp *function.MetadataResponse) {
@@ -60,7 +64,8 @@ func (f *workspaceFunction) Definition(
 		MarkdownDescription: "An object with optional keys. " +
 			"`environment` names the environment whose packs and `recipeParameters` to use. " +
 			"`parameters` has values for the parameters of the Bicep files. " +
-			"`modules` maps the `source` of a recipe to the files of its module.",
+			"`modules` maps the `source` of a recipe to the files of its module. " +
+			"`resource_group` names the Radius resource group in the IDs that `render` computes.",
 	}
 }
 
@@ -91,6 +96,8 @@ func (f *workspaceFunction) Run(ctx context.Context, req function.RunRequest, re
 		return
 	}
 
+	options.OmitSecure = f.omitSecure
+
 	ws, err := workspace.Load(files, options.Options)
 	if err != nil {
 		resp.Error = workspaceError(err)
@@ -101,7 +108,7 @@ func (f *workspaceFunction) Run(ctx context.Context, req function.RunRequest, re
 		return
 	}
 
-	result, errs := f.compute(ws, options.environment)
+	result, errs := f.compute(ws, options.render)
 	if len(errs) > 0 {
 		resp.Error = workspaceError(errs...)
 		return
@@ -119,7 +126,7 @@ func workspaceError(errs ...*diag.Diagnostic) *function.FuncError {
 type workspaceOptions struct {
 	workspace.Options
 
-	environment string
+	render render.Options
 
 	// unknown reports whether anything but the value of a parameter is unknown.
 	unknown bool
@@ -144,11 +151,12 @@ func parseWorkspaceOptions(arguments types.Tuple) (*workspaceOptions, *diag.Diag
 func (o *workspaceOptions) add(argument value.Value) *diag.Diagnostic {
 	at := value.PathOf("options")
 	environment := value.Lookup(argument, "environment")
+	group := value.Lookup(argument, "resource_group")
 	parameters := value.Lookup(argument, "parameters")
 	modules := value.Lookup(argument, "modules")
 
 	err := cmp.Or(
-		checkKeys(at, argument, []string{"environment", "parameters", "modules"}),
+		checkKeys(at, argument, []string{"environment", "parameters", "modules", "resource_group"}),
 		checkOptionalObject(at.Child("parameters"), parameters, `Write { location = "westeurope" }.`),
 		checkOptionalObject(at.Child("modules"), modules, `Write { "ghcr.io/acme/redis" = file("redis/main.bicep") }.`),
 	)
@@ -156,13 +164,17 @@ func (o *workspaceOptions) add(argument value.Value) *diag.Diagnostic {
 		return err
 	}
 
-	if value.IsUnknown(environment) || value.IsUnknown(parameters) || value.HasUnknown(modules) {
+	if value.IsUnknown(parameters) || value.HasUnknown(value.List{environment, group, modules}) {
 		o.unknown = true
 		return nil
 	}
 
 	if !value.IsNull(environment) {
-		o.environment = value.Format(environment)
+		o.render.Environment = value.Format(environment)
+	}
+
+	if !value.IsNull(group) {
+		o.render.ResourceGroup = value.Format(group)
 	}
 
 	maps.Copy(o.Parameters, value.MapOf(parameters))

@@ -82,11 +82,12 @@ func TestWorkspaceFunctionArgumentErrors(t *testing.T) {
 		},
 		"string as options": {
 			tuple{pack, "dev"},
-			"options is a string, but must be an object. It can have environment, parameters and modules",
+			"options is a string, but must be an object. " +
+				"It can have environment, parameters, modules and resource_group",
 		},
 		"unknown option": {
 			tuple{pack, object{"stage": "dev"}},
-			`options cannot have "stage". It can have environment, parameters and modules`,
+			`options cannot have "stage". It can have environment, parameters, modules and resource_group`,
 		},
 		"misspelled option": {
 			tuple{pack, object{"enviroment": "x"}},

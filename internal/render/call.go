@@ -15,12 +15,17 @@ import (
 
 // moduleCall returns an element of [Result.Calls]. Like Radius in
 // pkg/recipes/driver/bicep/bicep.go, it merges the parameters first and then resolves them.
-func (d *deployment) moduleCall(r *resource, recipe *workspace.Recipe) value.Value {
+func (d *deployment) moduleCall(r *resource) value.Value {
+	recipe := r.recipe
 	if value.IsUnknown(recipe.Definition.Value) {
 		return value.UnknownOf(value.KindObject)
 	}
 
-	own := r.body.At(value.PathOf("properties", "recipe", "parameters"))
+	own := r.Body().At(value.PathOf("properties", "recipe", "parameters"))
+	if settings := r.Body().At(value.PathOf("properties", "recipe")); !value.IsKnown(settings.Value) {
+		own = settings // it may have any parameters
+	}
+
 	merged := workspace.MergeParameters(recipe.Parameters, own).Value
 
 	resolved := flatten(merged)
@@ -28,13 +33,28 @@ func (d *deployment) moduleCall(r *resource, recipe *workspace.Recipe) value.Val
 		resolved = d.resolve(r, resolved, source.Node{Value: merged})
 	}
 
+	var condition, loop value.Value = value.Null{}, value.Null{}
+	if value.IsDeferred(r.Condition) {
+		condition = r.Condition
+	}
+
+	if r.Loop != nil {
+		loop = r.Loop
+	}
+
+	names, reasons := unresolvedParameters(merged, resolved)
+
 	return flatten(value.Map{
-		"name":       r.body.Get("name").Value,
-		"type":       value.String(r.decl.Type.Name),
+		"condition":  condition,
+		"loop":       loop,
+		"pack":       value.String(recipe.Pack.Name),
+		"name":       r.Body().Get("name").Value,
+		"type":       value.String(r.typeName()),
 		"kind":       recipe.Definition.Get("kind").Value,
 		"source":     recipe.Definition.Get("source").Value,
 		"parameters": resolved,
-		"unresolved": unresolvedNames(merged, resolved),
+		"unresolved": names,
+		"reasons":    reasons,
 	})
 }
 
@@ -69,8 +89,8 @@ func (d *deployment) resolve(r *resource, parameters value.Value, written source
 			}
 
 			for _, err := range diags.Errors() {
-				err.Cause, err.ResourceType, err.Range = ErrRecipeFails, r.decl.Type.Name, r.decl.Range()
-				d.mistake(err)
+				err.Cause, err.ResourceType, err.Range = ErrRecipeFails, r.typeName(), r.Range()
+				d.addMistakes(err)
 			}
 
 			results[i] = showResult(e, result)
@@ -108,31 +128,39 @@ func showResult(e paramresolver.Expression, result value.Value) value.Value {
 	return unresolved(e.Source, result)
 }
 
-// unresolvedNames returns the sorted names of the parameters that only a deployment completes,
-// given the parameters before and after they were flattened and resolved.
-func unresolvedNames(written, resolved value.Value) value.Value {
+// unresolvedParameters returns the sorted names of the parameters that only a deployment completes,
+// and an object with the reason for each. Its arguments are the parameters before and after they
+// were flattened and resolved.
+func unresolvedParameters(written, resolved value.Value) (names, reasons value.Value) {
 	mayBecomeDeferred := func(v value.Value) bool {
 		unknown, ok := v.(value.Unknown)
 		return ok && unknown.Derived()
 	}
 
 	if value.Contains(resolved, mayBecomeDeferred) {
-		return value.UnknownOf(value.KindArray)
+		return value.UnknownOf(value.KindArray), value.UnknownOf(value.KindObject)
 	}
 
-	before, after := value.MapOf(written), value.MapOf(resolved)
+	before, after := source.Node{Value: written}, value.MapOf(resolved)
+	list, explanations := value.List{}, value.Map{}
 
-	names := value.List{}
 	for _, name := range after.Keys() {
-		hasDeferredKey := before[name] == nil || value.Contains(before[name], value.IsOpen)
-		mayChange := mayBeReplaced(source.Node{Value: written}, value.PathOf(name))
+		causes := value.List{after[name]}
 
-		if hasDeferredKey || mayChange || value.HasDeferred(after[name]) {
-			names = append(names, value.String(name))
+		parameter := before.Get(name)
+		hasDeferredKey := !parameter.Exists() || value.Contains(parameter.Value, value.IsOpen)
+
+		if hasDeferredKey || parameter.Override != nil {
+			causes = append(causes, value.Lookup(written, name))
+		}
+
+		if value.HasDeferred(causes) {
+			list = append(list, value.String(name))
+			explanations[name] = value.String(explain(causes))
 		}
 	}
 
-	return names
+	return list, explanations
 }
 
 // flatten prepares a value for output, which has no open objects: each entry with deferred keys

@@ -6,7 +6,6 @@ package render
 import (
 	"slices"
 
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/eval"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/recipecontext"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
@@ -15,10 +14,10 @@ import (
 func (d *deployment) context(r *resource) value.Value {
 	written := r.writtenProperties()
 
-	sections := providerScopes(d.environment.Providers().Value)
+	sections := providerScopes(r.target.environment.Providers().Value)
 	sections[recipecontext.Resource] = r.id
-	sections[recipecontext.Environment] = d.environmentID
-	sections[recipecontext.Application] = value.Lookup(written, "application")
+	sections[recipecontext.Environment] = r.target.id
+	sections[recipecontext.Application] = r.application()
 
 	for section, input := range sections {
 		sections[section] = deferIfMalformed(section, input)
@@ -26,7 +25,7 @@ func (d *deployment) context(r *resource) value.Value {
 
 	context, _ := recipecontext.Build(recipecontext.Inputs{ // no input is malformed
 		Sections:     sections,
-		ResourceType: r.decl.Type.Name,
+		ResourceType: r.typeName(),
 		Properties:   r.properties(),
 		Connections:  d.connections(value.Lookup(written, "connections")),
 	})
@@ -48,7 +47,7 @@ func deferIfMalformed(section *recipecontext.Section, input value.Value) value.V
 // configured elsewhere, and the inputs are deferred.
 func providerScopes(providers value.Value) map[*recipecontext.Section]value.Value {
 	if value.IsNull(providers) {
-		providers = eval.DeployTime("providers")
+		providers = &value.Deferred{Reason: errNoProviders}
 	}
 
 	// scope concatenates pairs of a prefix and the name of a setting.
@@ -61,7 +60,8 @@ func providerScopes(providers value.Value) map[*recipecontext.Section]value.Valu
 		var parts []value.Value
 		for pair := range slices.Chunk(pairs, 2) {
 			prefix, setting := pair[0], pair[1]
-			parts = append(parts, value.String(prefix), segment(value.Lookup(provider, setting), setting))
+			parts = append(parts, value.String(prefix),
+				segment(value.Lookup(provider, setting), setting, errNoProviders))
 		}
 
 		return value.Concat(parts...)
@@ -86,13 +86,12 @@ func (d *deployment) connections(property value.Value) value.Value {
 }
 
 func (d *deployment) connectionTarget(id value.Value) value.Value {
-	key, isString := keyOf(id)
-	if !isString {
+	if _, isString := value.TextOf(id); !isString {
 		return value.Derive(value.KindObject, id)
 	}
 
-	var properties value.Value = &value.Deferred{Reason: eval.ErrDeployTime}
-	if target := d.byID[key]; target != nil {
+	var properties value.Value = &value.Deferred{Reason: errExisting}
+	if target := d.resourceWithID(id); target != nil && target.IsCertain() {
 		properties = target.connectedProperties()
 	}
 

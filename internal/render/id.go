@@ -14,23 +14,31 @@ import (
 // such as the resource group.
 var errIncompleteID = errors.New("incomplete resource ID")
 
-// defaultScope is the start of every ID, unless the user passes the ID of the environment.
-var defaultScope = value.Concat(value.String("/planes/radius/local/resourceGroups/"), segment(nil, "resourceGroup"))
-
-func isID(s string) bool { return strings.HasPrefix(s, "/") }
+// groupScope returns the start of the IDs in a resource group, whose name may be "" if it is not
+// known.
+func groupScope(name string) value.Value {
+	group := segment(value.String(name), "resourceGroup", errNoResourceGroup)
+	return value.Concat(value.String("/planes/radius/local/resourceGroups/"), group)
+}
 
 // segment returns v as a segment of an ID. Unless v is unknown or a string that is not empty, the
-// result is a gap that is shown with the given label.
-func segment(v value.Value, label string) value.Value {
+// result is a gap that is shown with the given label. The gap has the reason of v, or else the
+// given one.
+func segment(v value.Value, label string, reason error) value.Value {
 	s, _ := v.(value.String)
 	if s != "" || value.IsUnknown(v) {
 		return v
 	}
 
-	shown := "${" + label + "}"
-	gap := value.Gap{Span: value.SpanOf(shown), Segment: true}
+	if deferred, ok := v.(*value.Deferred); ok {
+		reason = deferred.Reason
+	}
 
-	return value.Text{Source: shown, Gaps: []value.Gap{gap}, Reason: errIncompleteID}.Value()
+	reason = value.JoinReasons(errIncompleteID, reason)
+	shown := "${" + label + "}"
+	gap := value.Gap{Span: value.SpanOf(shown), Segment: true, Reason: reason}
+
+	return value.Text{Source: shown, Gaps: []value.Gap{gap}, Reason: reason}.Value()
 }
 
 func resourceID(scope value.Value, resourceType string, name value.Value) value.Value {
@@ -47,6 +55,18 @@ func scopeOf(id value.Value) value.Value {
 	scope, _, _ := strings.Cut(text.Masked(), "/providers/")
 
 	return text.Slice(value.SpanOf(scope)).Value()
+}
+
+// nameIn returns the last segment of a known or partial ID, and nil for any other value.
+func nameIn(id value.Value) value.Value {
+	text, ok := value.TextOf(id)
+	if !ok {
+		return nil
+	}
+
+	start := strings.LastIndexByte(text.Masked(), '/') + 1
+
+	return text.Slice(value.Span{Start: start, End: len(text.Source)}).Value()
 }
 
 // hasIncompleteID reports whether v is or contains a string that is deferred because of an ID.

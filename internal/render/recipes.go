@@ -9,8 +9,8 @@ import (
 )
 
 // Recipes returns an object that maps the type of each recipe to its "kind", "source", "plainHttp",
-// "parameters" and "outputs", and to the names of its "unresolved" parameters. Expressions are left
-// as they are.
+// "parameters" and "outputs", and to the names of its "unresolved" parameters and the "reasons" for
+// them. Expressions are left as they are.
 func Recipes(recipes []*workspace.Recipe) value.Value {
 	byType := value.Map{}
 	for _, recipe := range recipes {
@@ -40,7 +40,7 @@ func describeRecipe(recipe *workspace.Recipe) value.Value {
 
 	parameters := flatten(recipe.Parameters.Value)
 	fields["parameters"] = parameters
-	fields["unresolved"] = unresolvedNames(recipe.Parameters.Value, parameters)
+	fields["unresolved"], fields["reasons"] = unresolvedParameters(recipe.Parameters.Value, parameters)
 
 	// A parameter that turns out to be null is dropped, so not even the names are known.
 	for _, parameter := range value.MapOf(parameters) {

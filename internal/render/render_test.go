@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/fixture"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/lint"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/render"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/workspace"
@@ -14,7 +15,7 @@ import (
 
 func TestApplication(t *testing.T) {
 	fixture.Run(t, "testdata/applications/*.txtar", func(t *testing.T, c *fixture.Case) {
-		result := render.Application(load(t, c), c.Option("environment"))
+		result := render.Application(load(t, c), render.Options{Environment: c.Option("environment")})
 
 		calls := ""
 		if len(result.Errors()) == 0 {
@@ -24,6 +25,24 @@ func TestApplication(t *testing.T) {
 		c.Check(t, "calls.json", calls)
 		c.Check(t, "mistakes", fixture.Lines(result.Mistakes.SortedUnique()...))
 		c.Check(t, "obstacles", fixture.Lines(result.Obstacles.SortedUnique()...))
+	})
+}
+
+// TestDeployments compares what rendering and checking make of the same files.
+func TestDeployments(t *testing.T) {
+	fixture.Run(t, "testdata/deployments/*.txtar", func(t *testing.T, c *fixture.Case) {
+		ws := load(t, c)
+		result := render.Application(ws, render.Options{Environment: c.Option("environment")})
+
+		rendered := fixture.Lines(result.Errors()...)
+		if rendered == "" {
+			rendered = fixture.JSON(t, result.Calls)
+		}
+
+		report, err := lint.Run(ws, c.Option("environment"))
+
+		c.Check(t, "render", rendered)
+		c.Check(t, "check", fixture.Lines(append(report.Findings, err)...))
 	})
 }
 

@@ -67,6 +67,17 @@ func (t Template) IsParsed() bool {
 	return !slices.ContainsFunc(t.Expressions, func(e paramresolver.Expression) bool { return e.Root == nil })
 }
 
+// Expand returns the string with each expression replaced by its result, which must not be null.
+// The template must have an expression.
+func (t Template) Expand(resultOf func(paramresolver.Expression) value.Value) value.Value {
+	results := make([]value.Value, len(t.Expressions))
+	for i, e := range t.Expressions {
+		results[i] = resultOf(e)
+	}
+
+	return t.substitute(results)
+}
+
 func (t Template) slice(start, end int) value.Value {
 	return t.text.Slice(value.Span{Start: start, End: end}).Value()
 }

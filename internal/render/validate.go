@@ -6,9 +6,9 @@ package render
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/eval"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
@@ -16,191 +16,212 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/resourcetype"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/workspace"
 )
 
-// checkUnique reports a resource that has the ID or the symbol of an earlier one.
-func (d *deployment) checkUnique(r *resource) {
-	symbol := r.decl.Symbol()
-	key, hasID := keyOf(r.id)
+// validate records the problems of a resource, and reports whether Radius accepts it.
+func (d *deployment) validate(r *resource) bool {
+	diags := slices.Concat(r.validateType(), r.validateBody(), d.validateIDs(r), d.validateUnique(r))
 
-	if other := d.takenIDs[key]; hasID && other != nil {
-		d.reportCollision(r, other, "of this type and name")
-	} else if other := d.takenSymbols[symbol]; other != nil {
-		d.reportCollision(r, other, diag.Quote(symbol))
-	}
-
-	if r.condition == value.Bool(true) {
-		d.takenIDs[key], d.takenSymbols[symbol] = r, r
-	}
-}
-
-func (d *deployment) reportCollision(r, other *resource, description string) {
-	collision := r.errorf("There is another resource %s, in %s. Rename one of them.", description, other.decl.Range())
-
-	if r.decl.Range().File == other.decl.Range().File {
-		d.mistake(collision)
-		return
-	}
-
-	// The two files may belong to different deployments.
-	collision.Advice = "Or pass the files of one application."
-	d.obstacle(collision)
-}
-
-// reportMissingRecipe reports a resource without a recipe. That is a mistake if its type is
-// misspelled, or if the workspace has all packs that could apply.
-func (d *deployment) reportMissingRecipe(r *resource) {
-	if len(d.recipes) == 0 {
-		return // the reason is an obstacle already
-	}
-
-	resourceType := r.decl.Type.Name
-	similar := d.similarType(resourceType)
-	missing := r.errorAt(source.Node{Range: r.decl.Type.Range}, "There is no recipe for this type.")
-
-	environment := value.Lookup(r.writtenProperties(), "environment")
-	mayBeElsewhere := value.IsDeferred(environment) && !hasIncompleteID(environment)
-
-	isMistake := false
-
-	switch {
-	case !d.ws.Types.Has(resourceType):
-		missing.Suggest(resourceType, d.recipeTypes).
-			OrAdvise("Pass the file of the recipe pack that has one or, if it needs none, of the type.")
-		isMistake = similar != ""
-
-	case similar != "" && !d.ws.Types.Has(similar):
-		missing.Advice = "The recipe pack has one for " + diag.Quote(similar) + ", which is not a type: correct that."
-
-	case d.environment.Complete && !mayBeElsewhere:
-		missing.Advice = "Add one to a recipe pack of the environment."
-		isMistake = true
-
-	default:
-		missing.Advice = "Pass the file of the recipe pack that has one."
-	}
-
-	if isMistake {
-		d.mistake(missing)
-	} else {
-		d.obstacle(missing)
-	}
-}
-
-// similarType returns a type that differs from name by a plural or a typo, or "".
-func (d *deployment) similarType(name string) string {
-	for _, candidate := range d.recipeTypes {
-		if strings.TrimSuffix(candidate, "s") == strings.TrimSuffix(name, "s") {
-			return candidate
+	for _, diagnostic := range diags {
+		if diagnostic.Severity == diag.Warning {
+			d.addWarning(diagnostic)
+		} else {
+			d.addMistakes(diagnostic)
 		}
 	}
 
-	return cmp.Or(diag.Misspelled(name, d.recipeTypes), diag.Misspelled(name, d.ws.Types.Names()))
+	return !diags.HasErrors()
 }
 
-// validate returns the reasons for which deploying a resource fails.
-func (d *deployment) validate(r *resource) diag.Diagnostics {
-	diags := slices.Concat(d.validateType(r), d.validateConnections(r))
-
-	for _, evalErr := range eval.Diagnostics(r.body) {
-		if !errors.Is(evalErr, eval.ErrSkipped) {
-			diags = append(diags, evalErr)
-		}
-	}
-
-	complete := true
-
-	for _, key := range []string{"name", "properties"} {
-		if value.IsNull(value.Lookup(r.body.Value, key)) {
-			diags = append(diags, r.errorf("The resource needs %q.", key))
-			complete = false
-		}
-	}
-
-	if complete {
-		diags = append(diags, r.validateProperties()...)
-	}
-
-	return diags
-}
-
-func (d *deployment) validateType(r *resource) diag.Diagnostics {
-	t := d.ws.Types.Find(r.decl.Type.Name, r.decl.Type.Range.File)
-	if t == nil {
+func (r *resource) validateType() diag.Diagnostics {
+	if r.manifest == nil {
 		return nil
 	}
 
-	diags := slices.Clone(t.Errors)
+	diags := slices.Clone(r.manifest.Errors)
 
 	if r.schema == nil {
-		diags = append(diags, r.errorAt(source.Node{Range: r.decl.Type.Range},
-			"The type has no API version %s. It has %s.",
-			diag.Quote(r.decl.Type.Version), diag.QuotedList(slices.Sorted(maps.Keys(t.Versions)), "and")))
+		versions := slices.Sorted(maps.Keys(r.manifest.Versions))
+		diags = append(diags, r.typeErrorf(ErrInvalidResource, "The type has no API version %s. It has %s.",
+			diag.Quote(r.Resource.Type.Version), diag.QuotedList(versions, "and")))
 	}
 
 	return diags
 }
 
-// validateConnections reports a source that is the name of a resource. Radius parses it as an ID
-// (pkg/resourceutil/utils.go).
-func (d *deployment) validateConnections(r *resource) diag.Diagnostics {
+func (r *resource) validateBody() diag.Diagnostics {
 	var diags diag.Diagnostics
 
-	for _, connection := range r.body.Get("properties").Get("connections").Fields() {
-		target := connection.Get("source")
-
-		// The name itself is correct where it is written, so the error is at its use.
-		if name, ok := target.AsString(); ok && d.byName[name] != nil {
-			diags = append(diags, r.errorAt(source.Node{Range: target.Key, Key: connection.Key},
-				"A connection needs the ID of a resource, and not its name: write %s.id.",
-				d.byName[name].decl.Symbol()))
+	for _, err := range eval.Diagnostics(r.Body()) {
+		if errors.Is(err, eval.ErrSkipped) {
+			err = err.Clone()
+			err.Severity = diag.Warning
 		}
+
+		diags = append(diags, err)
 	}
 
-	return diags
-}
-
-func (r *resource) validateProperties() diag.Diagnostics {
-	var diags diag.Diagnostics
-
-	properties := r.body.Get("properties")
-
-	if application := properties.Get("application"); recipecontext.Application.Rejects(application.Value) {
-		malformed := recipecontext.MalformedInput{Section: recipecontext.Application}
-		diags = append(diags, r.errorAt(source.Node{Range: application.Key}, "%s", malformed.Describe("application")))
+	for _, key := range []string{"name", "properties"} {
+		if value.IsNull(value.Lookup(r.Body().Value, key)) {
+			diags = append(diags, r.errorf("The resource needs %q.", key))
+		}
 	}
 
 	schema := cmp.Or(r.schema, &resourcetype.Schema{Kind: value.KindObject})
+	if r.class == core {
+		schema = applicationSchema
+	}
 
-	for _, violation := range significant(schema.Validate(r.writtenProperties(), resourcetype.NullIsValue)) {
-		n := properties.At(violation.Path)
-		if violation.Problem == resourcetype.Undeclared || violation.Problem == resourcetype.Forbidden {
-			n.Range = n.Key
+	if properties := r.Body().Get("properties"); !value.IsNull(properties.Value) && properties.Override == nil {
+		diags = append(diags, r.validateValue(schema, nil, properties)...)
+	}
+
+	return diags
+}
+
+// applicationSchema has what Radius requires of an application
+// (typespec/Radius.Core/applications.tsp).
+var applicationSchema = &resourcetype.Schema{Kind: value.KindObject, Required: []string{"environment"}}
+
+// validateValue validates n, which is at the given path in the properties of the resource.
+func (r *resource) validateValue(schema *resourcetype.Schema, path *value.Path, n source.Node) diag.Diagnostics {
+	violations := schema.Validate(n.Value, resourcetype.NullIsValue)
+
+	// Radius ignores an undeclared property. It is an error only as a typo for one that is not set,
+	// and then it also accounts for that one being missing.
+	misspelled := map[string]bool{}
+
+	for i, v := range violations {
+		if !isAboutKey(v) || v.Suggestion == "" {
+			continue
 		}
 
-		d := r.errorAt(n, "%s", violation.Describe(cmp.Or(violation.Path.String(), "properties")))
-		d.Suggestion = violation.Suggestion
+		if intended := v.Path.Parent.Child(v.Suggestion); n.At(intended).Exists() {
+			violations[i].Suggestion = ""
+		} else {
+			misspelled[intended.String()] = true
+		}
+	}
+
+	var diags diag.Diagnostics
+
+	for _, v := range violations {
+		isConsequence := v.Problem == resourcetype.Missing && misspelled[v.Path.String()]
+		if isConsequence || v.Problem == resourcetype.Overwritten {
+			continue
+		}
+
+		at := n.At(v.Path)
+		if isAboutKey(v) {
+			at.Range = at.Key
+		}
+
+		d := r.errorAt(at, "%s", v.Describe(cmp.Or(path.Join(v.Path).String(), "properties")))
+		d.Suggestion = v.Suggestion
+
+		if !v.IsRejected() && v.Suggestion == "" {
+			d.Cause, d.Severity = ErrIgnoredProperty, diag.Warning
+		}
+
 		diags = append(diags, d)
 	}
 
 	return diags
 }
 
-// significant returns the violations that are mistakes. Radius ignores an undeclared property, so
-// one counts only if it looks like a typo. Then it also accounts for the missing property.
-func significant(violations []resourcetype.Violation) []resourcetype.Violation {
-	misspelled := map[string]bool{}
+func isAboutKey(v resourcetype.Violation) bool {
+	return v.Problem == resourcetype.Undeclared || v.Problem == resourcetype.Forbidden
+}
 
-	for _, v := range violations {
-		if v.Problem != resourcetype.Mismatch && v.Suggestion != "" {
-			misspelled[v.Path.Parent.Child(v.Suggestion).String()] = true
+// validateUnique reports a resource that has the ID of another one in the same file. Different
+// modules may deploy one resource repeatedly.
+func (d *deployment) validateUnique(r *resource) diag.Diagnostics {
+	key, _ := keyOf(r.id)
+
+	for _, other := range d.byID[key] {
+		if other == r || !r.IsCertain() {
+			break
+		}
+
+		if other.Parent == r.Parent && other.IsCertain() && !other.Resource.Existing {
+			return diag.Diagnostics{r.errorf("The resource %s in %s has the same type and name. Rename one of them.",
+				diag.Quote(other.Address), other.Range())}
 		}
 	}
 
-	return slices.DeleteFunc(violations, func(v resourcetype.Violation) bool {
-		harmless := !v.IsRejected() && v.Suggestion == ""
-		consequence := v.Problem == resourcetype.Missing && misspelled[v.Path.String()]
+	return nil
+}
 
-		return harmless || consequence
-	})
+// validateIDs checks the properties that Radius parses as resource IDs (pkg/resourceutil/utils.go
+// and pkg/recipes/configloader/environment.go). A value may be correct where it is written, so each
+// error is at its use.
+func (d *deployment) validateIDs(r *resource) diag.Diagnostics {
+	var diags diag.Diagnostics
+
+	properties := r.Body().Get("properties")
+
+	check := func(section *recipecontext.Section, id value.Value) {
+		if section.Rejects(id) || isNeverID(id) {
+			message := recipecontext.MalformedInput{Section: section}.Describe(section.Name)
+			diags = append(diags, r.errorAt(source.Node{Range: properties.Get(section.Name).Key}, "%s", message))
+		}
+	}
+
+	check(recipecontext.Environment, value.Lookup(r.writtenProperties(), "environment"))
+	check(recipecontext.Application, r.application())
+
+	for name, connection := range properties.Get("connections").Fields() {
+		id := value.Lookup(r.writtenProperties(), "connections", name, "source")
+
+		if message := d.sourceProblem(r, id); message != "" {
+			at := source.Node{Range: connection.Get("source").Key, Key: connection.Key}
+			diags = append(diags, r.errorAt(at, "%s", message))
+		}
+	}
+
+	return diags
+}
+
+// sourceProblem returns the message for the source of a connection that Radius cannot load, or "".
+func (d *deployment) sourceProblem(r *resource, id value.Value) string {
+	if name, ok := id.(value.String); ok && d.byName[string(name)] != nil {
+		return fmt.Sprintf("A connection needs the ID of a resource, and not its name: write %s.id.",
+			d.byName[string(name)].Resource.Symbol())
+	}
+
+	if isNeverID(id) {
+		return "The source of a connection must be the ID of a resource, such as db.id."
+	}
+
+	key, _ := keyOf(id)
+	targets := d.byID[key]
+	mayExist := len(targets) == 0 || slices.ContainsFunc(targets, func(t *resource) bool { return !t.IsDisabled() })
+
+	if !mayExist && r.IsCertain() {
+		return fmt.Sprintf("The connection is to %s, which is not deployed because its condition is false. "+
+			"Give the connection the same condition.", diag.Quote(targets[0].Address))
+	}
+
+	return ""
+}
+
+// addressOutputs lists the usual outputs that locate a service, and that users mistake for its ID.
+var addressOutputs = []outputReason{"connectionString", "endpoint", "host", "hostname", "secrets.name", "url"}
+
+// isNeverID reports whether v is a string that cannot be a resource ID.
+func isNeverID(v value.Value) bool {
+	if text, ok := value.TextOf(v); ok {
+		startsWithGap := len(text.Gaps) > 0 && text.Gaps[0].Start == 0
+		return !startsWithGap && !workspace.IsID(text.Source)
+	}
+
+	deferred, ok := v.(*value.Deferred)
+	if !ok {
+		return false
+	}
+
+	output, _ := deferred.Reason.(outputReason) //nolint:errorlint // A value that is derived from it may be an ID.
+
+	return slices.Contains(addressOutputs, output)
 }

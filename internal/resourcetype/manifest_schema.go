@@ -6,7 +6,9 @@ package resourcetype
 import (
 	"cmp"
 	"maps"
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
@@ -20,11 +22,12 @@ var (
 	// keywords are the schema keywords that this package interprets.
 	keywords = []string{
 		"type", "properties", "required", "readOnly", "enum", "items", "default", "additionalProperties", "nullable",
-		"x-radius-sensitive",
+		"x-radius-sensitive", "minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "minLength", "maxLength",
+		"pattern", "minItems", "maxItems", "uniqueItems", "minProperties", "maxProperties",
 	}
 
 	// rejectedKeywords are the ones for which Radius rejects a type.
-	rejectedKeywords = []string{"$ref", "allOf", "anyOf", "oneOf", "not", "const"}
+	rejectedKeywords = []string{"$ref", "allOf", "anyOf", "oneOf", "not", "const", "discriminator"}
 
 	// typeNames are the values of the keyword "type".
 	typeNames = []string{"string", "integer", "number", "boolean", "object", "array"}
@@ -43,8 +46,8 @@ var (
 
 	// ignoredKeywords are valid, and must not be taken for misspellings of [keywords].
 	ignoredKeywords = []string{
-		"description", "title", "example", "format", "pattern", "minLength", "maxLength", "minimum", "maximum",
-		"minItems", "maxItems", "uniqueItems", "minProperties", "maxProperties", "writeOnly", "deprecated",
+		"description", "title", "example", "format", "multipleOf", "writeOnly", "deprecated", "externalDocs", "xml",
+		"allowEmptyValue",
 	}
 )
 
@@ -72,7 +75,12 @@ func (p *manifestParser) parseSchema(key string, definition source.Node, path *v
 		}
 	}
 
-	fields, _ := p.fields(mapping, keywords, ignoredKeywords)
+	fields, unknown := p.fields(withoutExtensions(mapping), keywords, ignoredKeywords)
+	for _, keyword := range unknown {
+		p.errorf(mapping.Get(keyword).Key, "A schema has no keyword %s. Radius rejects the type.", diag.Quote(keyword)).
+			Suggest(keyword, ignoredKeywords).
+			OrAdvise(`Remove it or, if it is a property, move it into "properties".`)
+	}
 
 	s.ReadOnly = p.boolField(fields, "readOnly")
 	s.Nullable = p.boolField(fields, "nullable")
@@ -84,9 +92,76 @@ func (p *manifestParser) parseSchema(key string, definition source.Node, path *v
 	p.parseAdditional(s, fields["additionalProperties"], path)
 	p.parseRequired(s, fields["required"], path)
 	p.parseEnum(s, p.field(fields, "enum", value.KindArray))
+	p.parseLimits(s, fields)
 	p.parseDefault(s, fields["default"])
 
 	return s
+}
+
+// withoutExtensions returns a schema without the "x-" keys that Radius ignores, so that x-nullable
+// is not taken for a misspelling. It keeps those that resemble an extension of Radius.
+func withoutExtensions(mapping source.Node) source.Node {
+	const prefix = "x-"
+
+	kept := source.NewObject()
+
+	for key, element := range mapping.Fields() {
+		if !strings.HasPrefix(key, prefix) || strings.HasPrefix(diag.Closest(key, keywords), prefix) {
+			kept.Fields[key] = element
+		}
+	}
+
+	return mapping.WithValue(kept)
+}
+
+func (p *manifestParser) parseLimits(s *Schema, fields fieldSet) {
+	s.Limits = Limits{
+		Number: Interval{
+			Min:          p.field(fields, "minimum", value.KindNumber).Value,
+			Max:          p.field(fields, "maximum", value.KindNumber).Value,
+			ExclusiveMin: p.boolField(fields, "exclusiveMinimum"),
+			ExclusiveMax: p.boolField(fields, "exclusiveMaximum"),
+		},
+		Characters:  p.parseLength(fields, "minLength", "maxLength"),
+		Items:       p.parseLength(fields, "minItems", "maxItems"),
+		Properties:  p.parseLength(fields, "minProperties", "maxProperties"),
+		Pattern:     p.parsePattern(s, p.field(fields, "pattern", value.KindString)),
+		UniqueItems: p.boolField(fields, "uniqueItems"),
+	}
+}
+
+func (p *manifestParser) parseLength(fields fieldSet, minKeyword, maxKeyword string) Interval {
+	bound := func(keyword string) value.Value {
+		n := p.field(fields, keyword, value.KindNumber)
+
+		if number, ok := n.Value.(value.Number); ok && (!number.IsInt() || number.Float().Sign() < 0) {
+			p.errorf(n.Range, "%q must be an integer that is not negative.", keyword)
+			return nil
+		}
+
+		return n.Value
+	}
+
+	return Interval{Min: bound(minKeyword), Max: bound(maxKeyword)}
+}
+
+// codePointEscape matches the one piece of ECMAScript syntax that Radius translates for Go.
+var codePointEscape = regexp.MustCompile(`\\u([[:xdigit:]]{4})`)
+
+// parsePattern returns the compiled pattern of s, or nil if it is absent or invalid.
+func (p *manifestParser) parsePattern(s *Schema, n source.Node) *regexp.Regexp {
+	expression, ok := n.AsString()
+	if !ok {
+		return nil
+	}
+
+	pattern, err := regexp.Compile(codePointEscape.ReplaceAllString(expression, `\x{$1}`))
+	if err != nil && s.Kind == value.KindString {
+		p.errorf(n.Range, "Radius rejects the type: the pattern must be valid in RE2 syntax, "+
+			"which has neither lookarounds nor backreferences.")
+	}
+
+	return pattern
 }
 
 func (p *manifestParser) parseTypeKeyword(s *Schema, n source.Node, path *value.Path) {

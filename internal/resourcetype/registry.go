@@ -26,10 +26,10 @@ type Registry struct {
 //
 // The fallbacks supply the types that no earlier manifest defines. Their problems are not reported.
 func NewRegistry(manifests []*Manifest, fallbacks ...*Manifest) (Registry, diag.Diagnostics) {
-	type place struct{ name, directory string }
+	type location struct{ name, directory string }
 
 	r := Registry{byName: map[string][]*Type{}}
-	first := map[place]*Type{}
+	first := map[location]*Type{}
 
 	var diags diag.Diagnostics
 
@@ -39,10 +39,10 @@ func NewRegistry(manifests []*Manifest, fallbacks ...*Manifest) (Registry, diag.
 		for _, t := range manifest.Types {
 			register(&r, t)
 
-			here := place{strings.ToLower(t.Name), path.Dir(t.Range.File)}
+			here := location{strings.ToLower(t.Name), path.Dir(t.Range.File)}
 			if first[here] == nil {
 				first[here] = t
-			} else if conflicts(first[here], t) {
+			} else if Conflict(first[here], t) {
 				diags = append(diags, duplicateError(first[here], t))
 			}
 		}
@@ -89,7 +89,7 @@ func (r Registry) Find(name, fromFile string) *Type {
 	first := nearest[0]
 
 	for _, other := range nearest[1:] {
-		if conflicts(first, other) {
+		if Conflict(first, other) {
 			return &Type{
 				Name:   first.Name,
 				Range:  first.Range,
@@ -114,8 +114,12 @@ func duplicateError(first, second *Type) *diag.Diagnostic {
 	return d
 }
 
-// conflicts reports whether two definitions of a type are known to differ.
-func conflicts(a, b *Type) bool {
+// Conflict reports whether two definitions of a type are known to differ. Either may be nil.
+func Conflict(a, b *Type) bool {
+	if a == b || a == nil || b == nil {
+		return false
+	}
+
 	if len(a.Versions) == 0 || len(b.Versions) == 0 {
 		return false // a definition could not be read, which is reported already
 	}

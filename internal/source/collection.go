@@ -41,6 +41,14 @@ func (e Entry) isSame(other Entry) bool {
 // NewObject returns an empty object.
 func NewObject() *Object { return &Object{Fields: map[string]Node{}} }
 
+// OpenObject returns an object that has whatever elements a deferred object has.
+func OpenObject(rest *value.Deferred) *Object {
+	object := NewObject()
+	object.Spread(Node{Value: rest})
+
+	return object
+}
+
 // Spread copies the elements of an object into o, replacing those with the same key. Spreading a
 // deferred value or an open object makes o open, and sets the [Node.Override] of its earlier
 // elements. Any other value adds nothing.

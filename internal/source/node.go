@@ -39,6 +39,9 @@ type Node struct {
 	// then what is written, and Override is what the element evaluates to.
 	Override *value.Deferred
 
+	// Branches holds the two possible values of a conditional whose condition is deferred.
+	Branches []Node
+
 	// Literals holds the string literals inside the expressions that a deferred value stands for,
 	// such as both branches of a conditional. Any of them may end up in the value.
 	Literals []Node

@@ -105,6 +105,9 @@ type Gap struct {
 	// Segment reports whether the missing text is one segment of a resource ID, which cannot
 	// contain a slash.
 	Segment bool
+
+	// Reason explains why the missing text is not available.
+	Reason error
 }
 
 // A Span is the half-open range of byte offsets [Start, End) in a string.
@@ -186,13 +189,17 @@ func (t Text) HasKnownSlashes() bool {
 func (t Text) Slice(span Span) Text {
 	slice := Text{Source: span.Of(t.Source)}
 
+	var reasons []error
+
 	for _, gap := range t.Gaps {
 		if span.Contains(gap.Span) {
 			gap.Span = gap.Shift(-span.Start)
 			slice.Gaps = append(slice.Gaps, gap)
-			slice.Reason = t.Reason
+			reasons = append(reasons, gap.Reason)
 		}
 	}
+
+	slice.Reason = JoinReasons(reasons...)
 
 	return slice
 }
@@ -215,7 +222,7 @@ func Concat(parts ...Value) Value {
 		case *Deferred:
 			own := part.Gaps
 			if own == nil {
-				own = []Gap{{Span: SpanOf(part.Source)}}
+				own = []Gap{{Span: SpanOf(part.Source), Reason: part.Reason}}
 			}
 
 			for _, gap := range own {

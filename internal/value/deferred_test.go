@@ -33,7 +33,7 @@ func TestPartialString(t *testing.T) {
 			text.Slice(value.Span{Start: 7, End: 16}).Value(),
 			&value.Deferred{
 				Source: "/${host}/",
-				Gaps:   []value.Gap{{Span: value.Span{Start: 1, End: 8}}},
+				Gaps:   []value.Gap{{Span: value.Span{Start: 1, End: 8}, Reason: reason}},
 				Type:   value.KindString,
 				Reason: reason,
 			},

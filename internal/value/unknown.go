@@ -3,7 +3,9 @@
 
 package value
 
-import "cmp"
+import (
+	"cmp"
+)
 
 // An Unknown is a value that Terraform will know at apply. It may turn out to be null.
 type Unknown interface {

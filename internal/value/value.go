@@ -52,6 +52,18 @@ func (Null) Kind() Kind { return KindNull }
 // null.
 func IsNull(v Value) bool { return v == nil || v.Kind() == KindNull }
 
+// IsBlank reports whether v is null, an empty string or an empty collection. Files use these to
+// mean "not set".
+func IsBlank(v Value) bool {
+	if collection, ok := v.(Collection); ok {
+		return collection.Len() == 0 && !collection.IsOpen()
+	}
+
+	s, isString := v.(String)
+
+	return IsNull(v) || (isString && s == "")
+}
+
 // Bool is a boolean value.
 type Bool bool
 

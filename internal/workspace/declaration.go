@@ -5,6 +5,7 @@ package workspace
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"strings"
 
@@ -32,6 +33,15 @@ var propertiesByType = map[string][]string{
 // IsCoreType reports whether a resource type is in the namespace Radius.Core.
 func IsCoreType(name string) bool { return strings.HasPrefix(strings.ToLower(name), "radius.core/") }
 
+// IsLegacyType reports whether a resource type is in one of the namespaces Applications.*, which
+// predate recipe packs.
+func IsLegacyType(name string) bool { return strings.HasPrefix(strings.ToLower(name), "applications.") }
+
+// IsOfficialType reports whether a resource type is in a namespace of the Radius project.
+func IsOfficialType(name string) bool {
+	return IsLegacyType(name) || strings.HasPrefix(strings.ToLower(name), "radius.")
+}
+
 // IsPlatformType reports whether a resource type is that of a pack or an environment.
 func IsPlatformType(name string) bool {
 	return strings.EqualFold(name, PackType) || strings.EqualFold(name, EnvironmentType)
@@ -39,11 +49,21 @@ func IsPlatformType(name string) bool {
 
 // A Declaration is what packs and environments have in common.
 type Declaration struct {
-	// Name is the name of the resource or, if that is not known, its symbol.
-	Name string
+	// Name is the name of the resource or, if that is not known, its address. NameValue is the name
+	// as evaluated, which may be deferred.
+	Name      string
+	NameValue value.Value
 
-	// Symbol is its name in Bicep. It is empty in JSON.
-	Symbol string
+	// Range is the position of the declaration.
+	Range diag.Range
+
+	// Entrypoint is the deployment that declares it, and Address its address there. Both are zero
+	// in JSON.
+	Entrypoint *Entrypoint
+	Address    string
+
+	// Certain reports whether it has an entrypoint that deploys it unconditionally.
+	Certain bool
 
 	// Properties is the object of its properties.
 	Properties source.Node
@@ -67,29 +87,47 @@ func declares(file *syntax.File, match func(resourceType string) bool) bool {
 	})
 }
 
-// loadBicep loads the files that declare a resource of Radius.Core, and returns the others.
-func (l *loader) loadBicep(files []*source.File) (others []*syntax.File) {
-	for _, src := range files {
-		file := l.files.Parse(src)
-		if !declares(file, IsCoreType) {
-			others = append(others, file)
-			continue
-		}
+// maxCopies is the maximum number of packs or environments that one declaration can produce in
+// loops and modules. Each of them multiplies the work of checking.
+const maxCopies = 100
 
-		l.addBicep(file)
-
-		evaluator := l.NewEvaluator(file, l.Parameters, packReference)
-		for _, resource := range syntax.DeclsOf[*syntax.Resource](file) {
-			l.loadResource(evaluator, resource)
-		}
+// loadBicep loads the resources of Radius.Core that an entrypoint deploys.
+func (l *loader) loadBicep(entrypoint *Entrypoint) {
+	if !l.anyFile(entrypoint, func(file *syntax.File) bool { return declares(file, IsCoreType) }) {
+		return
 	}
 
-	return others
-}
+	entrypoint.Environments = map[string]*Environment{}
 
-func (l *loader) addBicep(file *syntax.File) {
-	l.Bicep = append(l.Bicep, file)
-	l.report(file.Errors...)
+	config := l.EvalConfig(entrypoint)
+	config.Resource = packReference
+
+	evaluator := eval.New(entrypoint.File, config)
+	l.report(evaluator.Errors()...)
+
+	copies := map[*syntax.Resource]int{}
+
+	for _, instance := range evaluator.Instances() {
+		copies[instance.Resource]++
+
+		switch {
+		case instance.Resource == nil:
+		case IsPlatformType(instance.Resource.Type.Name) && copies[instance.Resource] > maxCopies:
+			l.report(diag.Errorf(source.ErrTooComplex, instance.Range(),
+				"This declaration is deployed more than %d times, which is too often to check.", maxCopies))
+
+			return
+		case !strings.EqualFold(instance.Resource.Type.Name, ApplicationType):
+			l.loadResource(entrypoint, instance)
+		case !instance.IsDisabled():
+			name := value.Lookup(instance.Body().Value, "name")
+			if !instance.IsCertain() {
+				name = value.Derive(value.KindString, instance.Condition, instance.Loop)
+			}
+
+			entrypoint.Applications = append(entrypoint.Applications, name)
+		}
+	}
 }
 
 // intendedType returns [PackType] or [EnvironmentType] for a resource of that type or of a
@@ -103,7 +141,9 @@ func intendedType(resource *syntax.Resource) string {
 }
 
 // loadResource loads a resource if it is a pack or an environment that is deployed.
-func (l *loader) loadResource(evaluator *eval.Evaluator, resource *syntax.Resource) {
+func (l *loader) loadResource(entrypoint *Entrypoint, instance *eval.Instance) {
+	resource := instance.Resource
+
 	resourceType := intendedType(resource)
 	if resourceType == "" {
 		return
@@ -115,43 +155,38 @@ func (l *loader) loadResource(evaluator *eval.Evaluator, resource *syntax.Resour
 		l.report(d)
 	}
 
-	isPack := resourceType == PackType
-
-	if resource.IsLoop() {
-		if isPack {
-			l.report(diag.Errorf(eval.ErrSkipped, resource.Range(),
-				"%s is declared in a loop, so its recipes are not checked. Declare it on its own.",
-				diag.Quote(resource.Symbol())))
+	if instance.IsDisabled() {
+		if resourceType == PackType {
+			l.disabledPack = instance.Address
 		}
 
 		return
 	}
 
-	condition, conditionErr := evaluator.Condition(resource)
-	if condition == value.Bool(false) {
-		if isPack {
-			l.disabledPack = resource.Symbol()
-		}
-
-		return
-	}
-
-	body, bodyErr := evaluator.Body(resource)
-	if err := cmp.Or(conditionErr, bodyErr); err != nil {
-		l.report(err)
-		return
-	}
-
-	if isPack {
-		l.packNames[resource] = nameOf(body, resource.Symbol())
-	}
+	body := instance.Body()
+	mayBeDisabled := value.IsUnknown(instance.Condition) || value.IsUnknown(instance.Loop)
 
 	switch {
+	case instance.Err() != nil:
+		l.report(instance.Err())
 	case resource.Existing: // declared elsewhere
-	case value.IsUnknown(condition) || hasUnknownStructure(resourceType, body.Value):
+	case mayBeDisabled || hasUnknownStructure(resourceType, body.Value):
 		l.Unknown = true
 	default:
-		l.declare(resourceType, resource.Symbol(), body)
+		decl := l.newDeclaration(resourceType, body)
+		decl.Name = cmp.Or(decl.Name, instance.Address)
+		decl.Entrypoint, decl.Address, decl.Certain = entrypoint, instance.Address, instance.IsCertain()
+
+		// A parameter file that may belong to the entrypoint was not applied.
+		if entrypoint.Ambiguity != nil && errors.Is(entrypoint.Ambiguity, eval.ErrSkipped) {
+			decl.blockers = append(decl.blockers, entrypoint.Ambiguity)
+		}
+
+		if resourceType == PackType {
+			l.packsByInstance[instance] = l.addPack(decl)
+		} else {
+			entrypoint.Environments[instance.Address] = l.addEnvironment(decl)
+		}
 	}
 }
 
@@ -168,11 +203,6 @@ func hasUnknownStructure(resourceType string, body value.Value) bool {
 		value.HasUnknown(value.Lookup(properties, "recipePacks"))
 }
 
-func nameOf(body source.Node, symbol string) string {
-	name, _ := body.Get("name").AsString()
-	return cmp.Or(name, symbol)
-}
-
 // loadJSON loads a pack or an environment in the format of the Radius API, or a list of them.
 func (l *loader) loadJSON(file *source.File) {
 	document, err := file.JSON()
@@ -187,8 +217,11 @@ func (l *loader) loadJSON(file *source.File) {
 	}
 
 	for _, body := range bodies {
-		if resourceType := inferType(body.Get("properties")); resourceType != "" {
-			l.declare(resourceType, "", body)
+		switch inferType(body.Get("properties")) {
+		case PackType:
+			l.addPack(l.newDeclaration(PackType, body))
+		case EnvironmentType:
+			l.addEnvironment(l.newDeclaration(EnvironmentType, body))
 		}
 	}
 }
@@ -219,12 +252,15 @@ func inferType(properties source.Node) string {
 	return ""
 }
 
-// declare adds a pack or an environment, given the body of its resource.
-func (l *loader) declare(resourceType, symbol string, body source.Node) {
+// newDeclaration checks and returns the declaration of a pack or an environment, given the body of
+// its resource.
+func (l *loader) newDeclaration(resourceType string, body source.Node) Declaration {
 	properties := source.NewObject()
 	properties.Spread(body.Get("properties"))
 
-	decl := Declaration{Name: nameOf(body, symbol), Symbol: symbol, Properties: body.WithValue(properties)}
+	decl := Declaration{Range: cmp.Or(body.Key, body.Range), Properties: body.WithValue(properties)}
+	decl.NameValue = body.Get("name").Value
+	decl.Name, _ = body.Get("name").AsString()
 
 	// A misplaced property is still loaded, so that its contents are checked.
 	for _, name := range propertiesByType[resourceType] {
@@ -239,11 +275,7 @@ func (l *loader) declare(resourceType, symbol string, body source.Node) {
 	l.report(eval.Diagnostics(body.Get("name"))...)
 	l.checkPropertyNames(resourceType, decl.Properties)
 
-	if resourceType == PackType {
-		l.addPack(decl)
-	} else {
-		l.addEnvironment(decl)
-	}
+	return decl
 }
 
 // checkPropertyNames reports properties that the loader would otherwise silently overlook.

@@ -5,6 +5,8 @@ package workspace
 
 import (
 	"cmp"
+	"errors"
+	"maps"
 	"slices"
 	"strings"
 
@@ -23,6 +25,10 @@ type Environment struct {
 	// all of them; the others may be deployed already.
 	Packs    []*Pack
 	Complete bool
+
+	// ambiguity is set if one of its packs has several parameter files. Packs then has the first
+	// variant.
+	ambiguity *diag.Diagnostic
 }
 
 // Providers returns the property "providers", as written.
@@ -50,36 +56,79 @@ func (e *Environment) Recipes() ([]*Recipe, diag.Diagnostics) {
 		for _, recipe := range pack.Recipes {
 			key := strings.ToLower(recipe.Type)
 			if first := byType[key]; first != nil {
-				diags = append(diags, diag.Errorf(ErrDuplicateRecipe, recipe.Definition.Key,
-					"There are two recipes for the type %s: also in %s. "+
-						"Remove one, or use them in different environments.",
-					diag.Quote(recipe.Type), first.Definition.Key))
-
+				diags = append(diags, duplicateRecipe(first, recipe))
 				continue
 			}
 
-			override := e.RecipeParameters().Get(recipe.Type)
-			if value.IsDeferred(override.Value) {
-				diags = append(diags, notEvaluated(override, "recipeParameters"))
-				override = source.Node{}
+			merged, err := e.merge(recipe)
+			if err != nil {
+				diags = append(diags, err)
 			}
 
-			merged := *recipe
-			merged.Environment = e
-			merged.Parameters = MergeParameters(recipe.PackParameters, override)
-
-			if rest, ok := e.deferredOverride(recipe.Type); ok {
-				merged.Parameters = MergeParameters(merged.Parameters, rest)
-			}
-
-			byType[key] = &merged
-			recipes = append(recipes, &merged)
+			byType[key] = merged
+			recipes = append(recipes, merged)
 		}
 	}
 
 	slices.SortFunc(recipes, func(a, b *Recipe) int { return cmp.Compare(a.Type, b.Type) })
 
 	return recipes, append(diags, e.blockers...)
+}
+
+// merge returns a recipe with the recipeParameters of the environment. If those cannot be
+// evaluated, it omits them and also returns a diagnostic.
+func (e *Environment) merge(recipe *Recipe) (*Recipe, *diag.Diagnostic) {
+	merged := *recipe
+	merged.Environment = e
+
+	override := e.RecipeParameters().Get(recipe.Type)
+	if value.IsDeferred(override.Value) {
+		return &merged, notEvaluated(override, "recipeParameters")
+	}
+
+	merged.Parameters = MergeParameters(recipe.PackParameters, override)
+
+	if rest, ok := e.deferredOverride(recipe.Type); ok {
+		merged.Parameters = MergeParameters(merged.Parameters, rest)
+	}
+
+	return &merged, nil
+}
+
+// Recipe returns the recipe for a type in one of the given packs, with the recipeParameters of the
+// environment. It returns nil if there is none, and an error if the result would not be reliable.
+func (e *Environment) Recipe(resourceType string, packs ...*Pack) (*Recipe, *diag.Diagnostic) {
+	var match *Recipe
+
+	for _, pack := range packs {
+		if len(pack.blockers) > 0 {
+			return nil, pack.blockers[0]
+		}
+
+		recipe := pack.byType[strings.ToLower(resourceType)]
+		if recipe != nil && match != nil {
+			return nil, duplicateRecipe(match, recipe)
+		}
+
+		match = cmp.Or(match, recipe)
+	}
+
+	if match == nil || len(e.blockers) > 0 || e.ambiguity != nil {
+		return nil, cmp.Or(e.ambiguity, cmp.Or(e.blockers...))
+	}
+
+	merged, err := e.merge(match)
+	if err != nil {
+		return nil, err
+	}
+
+	return merged, nil
+}
+
+func duplicateRecipe(first, second *Recipe) *diag.Diagnostic {
+	return diag.Errorf(ErrDuplicate, second.Definition.Key,
+		"There are two recipes for the type %s: also in %s. Remove one, or use them in different environments.",
+		diag.Quote(second.Type), first.Definition.Key)
 }
 
 // deferredOverride returns the deferred value, if any, that may add the recipeParameters of a type
@@ -100,9 +149,12 @@ func (e *Environment) deferredOverride(resourceType string) (source.Node, bool) 
 	return source.Node{}, false
 }
 
-func (l *loader) addEnvironment(decl Declaration) {
+func (l *loader) addEnvironment(decl Declaration) *Environment {
 	e := &Environment{Declaration: decl}
 	l.Environments = append(l.Environments, e)
+
+	name := strings.ToLower(e.Name)
+	l.environmentsByName[name] = append(l.environmentsByName[name], e)
 
 	// Diagnostics inside recipeParameters are reported with their recipes.
 	l.report(eval.Diagnostics(e.Providers(), e.Properties.Get("recipePacks"))...)
@@ -114,6 +166,8 @@ func (l *loader) addEnvironment(decl Declaration) {
 	for resourceType, override := range e.RecipeParameters().Fields() {
 		l.overrides[resourceType] = append(l.overrides[resourceType], override)
 	}
+
+	return e
 }
 
 // linkPacks finds the packs of an environment.
@@ -136,76 +190,85 @@ func (l *loader) linkPacks(e *Environment) {
 	e.Complete = true
 
 	for _, item := range list.Items() {
-		pack := l.resolvePack(item, e.Properties.Range.File)
+		pack := l.resolvePack(e, item)
 
 		if pack == nil {
 			e.Complete = false
 		} else if !slices.Contains(e.Packs, pack) {
 			e.Packs = append(e.Packs, pack)
+			pack.attached = true
 		}
 	}
 }
 
-// resolvePack returns the pack that an element of recipePacks in the given file refers to, or nil
-// if it is not in the workspace.
-func (l *loader) resolvePack(item source.Node, file string) *Pack {
-	if nameOrID, ok := item.AsString(); ok {
-		return l.findPack(nameOrID, file)
-	}
-
-	resource := packWithID(item.Value)
+// resolvePack returns the pack that an element of recipePacks refers to, or nil if it is not in the
+// workspace.
+func (l *loader) resolvePack(e *Environment, item source.Node) *Pack {
+	instance := packWithID(item.Value)
 
 	if whole := packWithID(item.Get("id").Value); whole != nil {
-		l.report(item.Errorf(ErrInvalidField, "A recipe pack is listed by its ID: write %s.id.", whole.Symbol()))
-		resource = whole
+		l.report(item.Errorf(ErrInvalidField, "A recipe pack is listed by its ID: write %s.id.", whole.Address))
+		instance = whole
 	}
 
-	if name, ok := l.packNames[resource]; ok {
-		return l.findPack(name, file)
+	switch {
+	case instance == nil:
+		return l.findPack(e, item)
+	case instance.Resource.Existing:
+		return l.findPack(e, instance.Body().Get("name"))
+	default:
+		return l.packsByInstance[instance]
+	}
+}
+
+// findPack returns the pack with the given name or ID that is nearest to an environment, or nil.
+func (l *loader) findPack(e *Environment, reference source.Node) *Pack {
+	nameOrID, ok := reference.AsString()
+	if !ok {
+		return nil
 	}
 
-	return nil
+	name := strings.ToLower(lastSegment(nameOrID))
+
+	// Any other pack may be deployed already.
+	if len(l.packsByName[name]) == 0 {
+		if similar := diag.Misspelled(name, slices.Sorted(maps.Keys(l.packsByName))); similar != "" {
+			d := reference.Errorf(ErrUnknownPack,
+				"The files have no recipe pack %s.", diag.Quote(lastSegment(nameOrID)))
+			d.Suggestion = l.packsByName[similar][0].Name
+			l.report(d)
+		}
+
+		return nil
+	}
+
+	for _, pack := range l.packsByName[name] {
+		pack.attached = true
+	}
+
+	nearest := Nearest(l.packsByName[name], e.Range.File, e.Entrypoint)
+
+	if len(nearest) > 1 {
+		tie := Tie(reference.Range, &nearest[0].Declaration, &nearest[1].Declaration)
+		if errors.Is(tie, ErrDuplicate) {
+			e.blockers = append(e.blockers, tie)
+			return nil
+		}
+
+		e.ambiguity = tie
+	}
+
+	return nearest[0]
 }
 
 // Overrides returns the recipeParameters that the environments set for a resource type.
 func (w *Workspace) Overrides(resourceType string) []source.Node { return w.overrides[resourceType] }
 
-// EnvironmentNames returns the names of all environments, in order of declaration.
-func (w *Workspace) EnvironmentNames() []string {
-	names := make([]string, len(w.Environments))
-	for i, e := range w.Environments {
-		names[i] = e.Name
-	}
-
-	return names
-}
-
-// Select returns the environment with the given name, symbol or ID, or an error if there is none.
-// For "", it returns an environment that has all packs and nothing else. It does the same for an ID
-// if the workspace has no environments, since that one is deployed already.
-func (w *Workspace) Select(selector string) (*Environment, *diag.Diagnostic) {
-	name := lastSegment(selector)
-
-	isID := name != selector
-	if name == "" || isID && len(w.Environments) == 0 {
-		return &Environment{Packs: w.Packs}, nil
-	}
-
-	for _, e := range w.Environments {
-		if e.Name == name || e.Symbol == name {
-			return e, nil
-		}
-	}
-
-	return nil, diag.Newf("There is no environment %s. The files have %s.",
-		diag.Quote(name), cmp.Or(diag.QuotedList(w.EnvironmentNames(), "and"), "none"))
-}
-
-// Recipes is like [Environment.Recipes] for the environment that [Workspace.Select] returns. It
-// returns an error if the recipes are incomplete, or if none of the environment's packs is in the
-// workspace.
+// Recipes is like [Environment.Recipes] for the environment that [Workspace.Select] returns, or for
+// all packs if selector is "". It returns an error if the recipes are incomplete, or if none of the
+// environment's packs is in the workspace.
 func (w *Workspace) Recipes(selector string) ([]*Recipe, *diag.Diagnostic) {
-	e, err := w.Select(selector)
+	e, err := w.selectOne(selector)
 	if err != nil {
 		return nil, err
 	}
@@ -220,6 +283,41 @@ func (w *Workspace) Recipes(selector string) ([]*Recipe, *diag.Diagnostic) {
 	default:
 		return recipes, nil
 	}
+}
+
+// selectOne returns the one environment that a selector stands for. If that is none of the
+// workspace's, the result has all packs and nothing else.
+func (w *Workspace) selectOne(selector string) (*Environment, *diag.Diagnostic) {
+	var selected []*Environment
+
+	if selector != "" {
+		all, err := w.Select(selector)
+		if err != nil {
+			return nil, err
+		}
+
+		selected = slices.CompactFunc(slices.Clone(all), (*Environment).equals)
+	}
+
+	switch {
+	case len(selected) == 1:
+		return selected[0], selected[0].ambiguity
+	case len(selected) > 1:
+		return nil, Tie(diag.Range{}, &selected[0].Declaration, &selected[1].Declaration)
+	}
+
+	packs := slices.CompactFunc(slices.Clone(w.Packs), (*Pack).equals)
+
+	for i := 1; i < len(packs); i++ {
+		previous, current := packs[i-1].Entrypoint, packs[i].Entrypoint
+
+		areVariants := previous != current && previous != nil && current != nil && previous.File == current.File
+		if areVariants {
+			return nil, current.Ambiguity
+		}
+	}
+
+	return &Environment{Packs: packs}, nil
 }
 
 // DeclaresPacks reports whether the workspace has a pack, even one that is not deployed.

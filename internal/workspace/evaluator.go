@@ -22,28 +22,34 @@ var bicepAdvice = map[string]string{
 		"Write the whole expression for Radius as a string: '{{context.resource.name}}'.",
 }
 
-// NewEvaluator returns an evaluator for a Bicep file of the workspace. resource is
-// [eval.Config.Resource], and may be nil.
-func (w *Workspace) NewEvaluator(
-	file *syntax.File, parameters value.Map, resource func(*syntax.Resource) value.Value,
-) *eval.Evaluator {
-	return eval.New(file, eval.Config{
+// EvalConfig returns the configuration for evaluating the file of an entrypoint.
+func (w *Workspace) EvalConfig(entrypoint *Entrypoint) eval.Config {
+	config := w.evalConfig()
+	config.Parameters, config.Arguments = w.Parameters, entrypoint.Arguments
+
+	return config
+}
+
+func (w *Workspace) evalConfig() eval.Config {
+	return eval.Config{
 		Files:      w.files,
-		Parameters: parameters,
-		Resource:   resource,
+		OmitSecure: w.omitSecure,
 		Advice:     bicepAdvice,
 		OnInspect:  rejectInspectedExpression,
 		OnDefer:    reportHiddenExpressions,
-	})
+	}
 }
 
 // rejectInspectedExpression fails an operation that examines a string with an expression. Bicep
 // runs before Radius, so the operation sees the expression and not its result.
 func rejectInspectedExpression(inspection eval.Inspection) error {
 	expressions := expressionsIn(inspection.Value)
+	if len(expressions) == 0 {
+		return nil
+	}
 
 	// A parameter may or may not contain an expression, so examining it is legitimate.
-	if len(expressions) == 0 || inspection.Value.OriginAt(expressions[0].Offset).Parameter {
+	if inspection.Value.Origin.Parameter || inspection.Value.OriginAt(expressions[0].Offset).Parameter {
 		return nil
 	}
 
@@ -69,15 +75,15 @@ func rejectInspectedExpression(inspection eval.Inspection) error {
 // checked. Those in its own literals are still checked, unless an unknown function may rewrite
 // them.
 func reportHiddenExpressions(deferral eval.Deferral) error {
-	inReferences := slices.ContainsFunc(deferral.References, hasExpression)
+	inReferences := slices.ContainsFunc(deferral.References, HasExpression)
 
 	if unknown, ok := errors.AsType[*eval.UnknownFunctionError](deferral.Reason); ok {
 		call := unknown.Call.Range()
 		inArguments := slices.ContainsFunc(deferral.Literals, func(literal source.Node) bool {
-			return call.Contains(literal.Range) && hasExpression(literal)
+			return call.Contains(literal.Range) && HasExpression(literal)
 		})
 
-		if inArguments || slices.ContainsFunc(unknown.Args, hasExpression) {
+		if inArguments || slices.ContainsFunc(unknown.Args, HasExpression) {
 			return diag.Errorf(eval.ErrSkipped, call,
 				"The function %s is not evaluated, so the expressions in its arguments are not checked.",
 				unknown.Call.Name)
@@ -93,10 +99,10 @@ func reportHiddenExpressions(deferral eval.Deferral) error {
 	return nil
 }
 
-// hasExpression reports whether any string that is or may end up in n has an expression.
-func hasExpression(n source.Node) bool {
+// HasExpression reports whether any string that is or may end up in n has an expression.
+func HasExpression(n source.Node) bool {
 	for _, nested := range n.Walk() {
-		if len(expressionsIn(nested)) > 0 || slices.ContainsFunc(nested.Literals, hasExpression) {
+		if len(expressionsIn(nested)) > 0 || slices.ContainsFunc(nested.Literals, HasExpression) {
 			return true
 		}
 	}

@@ -54,7 +54,8 @@ func evaluatorDiagnostics(t *testing.T, expr string) diag.Diagnostics {
 		t.Fatal(file.Errors)
 	}
 
-	result := w.NewEvaluator(file, nil, nil).Eval(syntax.DeclsOf[*syntax.Output](file)[0].Value)
+	evaluator := eval.New(file, w.EvalConfig(&workspace.Entrypoint{File: file}))
+	result := evaluator.Eval(syntax.DeclsOf[*syntax.Output](file)[0].Value)
 	if other := result.Get("other").Value; !value.Equal(other, value.Int(1)) {
 		t.Errorf("the value next to %s is %v, want 1", expr, other)
 	}

@@ -174,6 +174,10 @@ func (w *Workspace) UsedFiles() map[string]bool {
 		used[file.Source.Name] = true
 	}
 
+	for _, entrypoint := range w.Entrypoints {
+		used[entrypoint.ParameterFile] = true
+	}
+
 	for _, pack := range w.Packs {
 		used[pack.Properties.Range.File] = true
 	}

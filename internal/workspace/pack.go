@@ -4,12 +4,10 @@
 package workspace
 
 import (
-	"cmp"
 	"maps"
 	"strings"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/eval"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/syntax"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/module"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
@@ -23,6 +21,9 @@ type Pack struct {
 	// Recipes lists the recipes that could be evaluated, sorted by type. They have only the
 	// parameters of the pack.
 	Recipes []*Recipe
+
+	byType   map[string]*Recipe // keyed in lower case
+	attached bool               // whether an environment lists it
 }
 
 // A Recipe says which module to deploy for a resource type, and with which parameters.
@@ -41,6 +42,9 @@ type Recipe struct {
 	// PackParameters holds the parameters of the pack, and Parameters those merged with the
 	// environment's. Both are results of [MergeParameters].
 	PackParameters, Parameters source.Node
+
+	// Pack is the pack that has the recipe.
+	Pack *Pack
 
 	// Environment is the environment that uses the recipe. It is nil in [Pack.Recipes].
 	Environment *Environment
@@ -79,14 +83,8 @@ func MergeParameters(base, override source.Node) source.Node {
 	return base.WithValue(merged)
 }
 
-// A packName is an index key for the name of a pack, either in one file or in any.
-type packName struct {
-	name    string // in lower case
-	file    string
-	anyFile bool
-}
-
-func (l *loader) addPack(decl Declaration) {
+// addPack adds and returns a pack. It returns nil if the recipes cannot be read.
+func (l *loader) addPack(decl Declaration) *Pack {
 	recipes := decl.Properties.Get("recipes")
 	if rest := decl.Properties.Rest(); !recipes.Exists() && len(rest) > 0 {
 		recipes = rest[0].Node
@@ -94,22 +92,25 @@ func (l *loader) addPack(decl Declaration) {
 
 	if value.IsDeferred(recipes.Value) {
 		l.report(notEvaluated(recipes, "The recipes of "+diag.Quote(decl.Name)))
-		return
+		return nil
 	}
 
 	if !recipes.IsObject() {
 		l.report(recipes.Errorf(ErrInvalidField,
 			`The properties of a recipe pack need "recipes": an object with a recipe for each resource type.`))
 
-		return
+		return nil
 	}
 
-	pack := &Pack{Declaration: decl}
+	pack := &Pack{Declaration: decl, byType: map[string]*Recipe{}}
 	l.Packs = append(l.Packs, pack)
 
 	for resourceType, definition := range recipes.Fields() {
 		pack.addRecipe(resourceType, definition)
-		l.recipeTypes[strings.ToLower(resourceType)] = true
+
+		key := strings.ToLower(resourceType)
+		l.packsByType[key] = append(l.packsByType[key], pack)
+		l.recipeTypes = append(l.recipeTypes, resourceType)
 	}
 
 	for _, entry := range recipes.Rest() {
@@ -117,11 +118,9 @@ func (l *loader) addPack(decl Declaration) {
 	}
 
 	name := strings.ToLower(pack.Name)
-	l.packsByName[packName{name: name, file: decl.Properties.Range.File}] = pack
+	l.packsByName[name] = append(l.packsByName[name], pack)
 
-	if anywhere := (packName{name: name, anyFile: true}); l.packsByName[anywhere] == nil {
-		l.packsByName[anywhere] = pack
-	}
+	return pack
 }
 
 func (p *Pack) addRecipe(resourceType string, definition source.Node) {
@@ -143,37 +142,42 @@ func (p *Pack) addRecipe(resourceType string, definition source.Node) {
 	address, _ := definition.Get("source").AsString()
 	parameters := MergeParameters(definition.Get("parameters"), source.Node{})
 
-	p.Recipes = append(p.Recipes, &Recipe{
+	recipe := &Recipe{
+		Pack:           p,
 		Type:           resourceType,
 		Definition:     definition,
 		Kind:           module.Language(kind),
 		Source:         address,
 		PackParameters: parameters,
 		Parameters:     parameters,
-	})
+	}
+
+	p.Recipes = append(p.Recipes, recipe)
+	p.byType[strings.ToLower(resourceType)] = recipe
 }
 
 // A packID is the reason for deferring the ID of a pack. It lets [loader.linkPacks] find the pack.
-type packID struct{ resource *syntax.Resource }
+type packID struct{ instance *eval.Instance }
 
-func (id packID) Error() string { return "ID of the recipe pack " + id.resource.Symbol() }
+func (id packID) Error() string { return "ID of the recipe pack " + id.instance.Address }
 
 func (packID) Unwrap() error { return eval.ErrDeployTime }
 
 // packReference returns the value of a reference to a pack, and nil for any other resource.
-func packReference(resource *syntax.Resource) value.Value {
-	if intendedType(resource) != PackType {
+func packReference(instance *eval.Instance) value.Value {
+	if intendedType(instance.Resource) != PackType {
 		return nil
 	}
 
-	id := eval.DeployTime(resource.Symbol() + ".id")
-	id.Reason = packID{resource}
+	id := eval.DeployTime(instance.Address + ".id")
+	id.Reason = packID{instance}
 
-	return eval.OpenObject(resource.Symbol()).With(value.Map{"id": id})
+	return source.OpenObject(eval.DeployTime(instance.Address)).
+		With(value.Map{"id": id, "name": value.Lookup(instance.Body().Value, "name")})
 }
 
-// packWithID returns the declaration of the pack whose ID v is, or nil.
-func packWithID(v value.Value) *syntax.Resource {
+// packWithID returns the pack whose ID v is, or nil.
+func packWithID(v value.Value) *eval.Instance {
 	deferred, ok := v.(*value.Deferred)
 	if !ok {
 		return nil
@@ -181,14 +185,5 @@ func packWithID(v value.Value) *syntax.Resource {
 
 	id, _ := deferred.Reason.(packID) //nolint:errorlint // A value that is derived from an ID is not that ID.
 
-	return id.resource
+	return id.instance
 }
-
-// findPack returns the pack with the given name or ID, or nil. It prefers one in the given file.
-func (l *loader) findPack(nameOrID, file string) *Pack {
-	name := strings.ToLower(lastSegment(nameOrID))
-	return cmp.Or(l.packsByName[packName{name: name, file: file}], l.packsByName[packName{name: name, anyFile: true}])
-}
-
-// lastSegment returns the name at the end of an ID. It returns a name unchanged.
-func lastSegment(id string) string { return id[strings.LastIndexByte(id, '/')+1:] }

@@ -12,8 +12,8 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"strings"
 
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/eval"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/syntax"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/module"
@@ -35,8 +35,12 @@ var (
 	// ErrMisspelledType means that the type of a pack or an environment is misspelled.
 	ErrMisspelledType = errors.New("misspelled resource type")
 
-	// ErrDuplicateRecipe means that an environment has two recipes for one type.
-	ErrDuplicateRecipe = errors.New("duplicate recipe")
+	// ErrDuplicate means that an environment has two recipes for one type, or that a name refers to
+	// two different packs or environments.
+	ErrDuplicate = errors.New("duplicate declaration")
+
+	// ErrUnknownPack means that an environment lists a pack whose name looks misspelled.
+	ErrUnknownPack = errors.New("unknown recipe pack")
 
 	// ErrInspectedExpression means that Bicep examines a string before Radius has resolved the
 	// expression in it.
@@ -47,6 +51,10 @@ var (
 type Options struct {
 	// Parameters holds values for the parameters of the Bicep files. They may be unknown.
 	Parameters value.Map
+
+	// OmitSecure defers the parameters that are marked @secure(), so that neither results nor
+	// diagnostics have their values.
+	OmitSecure bool
 
 	// Modules holds the modules that recipes deploy, keyed by their source with or without its
 	// version.
@@ -71,8 +79,11 @@ type Workspace struct {
 	Packs        []*Pack
 	Environments []*Environment
 
-	// Bicep lists the Bicep files that declare a pack, an environment or a resource of an
-	// application. One file may declare all three.
+	// Entrypoints lists the deployments that have a pack, an environment or a resource of an
+	// application. One may have all three.
+	Entrypoints []*Entrypoint
+
+	// Bicep lists the files of the entrypoints and of their modules.
 	Bicep []*syntax.File
 
 	// Parameters is [Options.Parameters].
@@ -85,9 +96,13 @@ type Workspace struct {
 	// Unknown reports whether the set of recipes depends on an unknown parameter.
 	Unknown bool
 
-	files        *fileSet
-	overrides    map[string][]source.Node // see [Workspace.Overrides]
-	disabledPack string                   // the symbol of a pack whose condition is false, if any
+	files              *fileSet
+	omitSecure         bool
+	recipeTypes        []string
+	environmentsByName map[string][]*Environment // keyed in lower case
+	packsByType        map[string][]*Pack        // keyed in lower case
+	overrides          map[string][]source.Node  // see [Workspace.Overrides]
+	disabledPack       string                    // the symbol of a pack whose condition is false, if any
 }
 
 // Load reads recipe packs, environments and applications in Bicep, packs and environments in the
@@ -99,18 +114,23 @@ type Workspace struct {
 func Load(files []*source.File, options Options) (*Workspace, *diag.Diagnostic) {
 	l := &loader{
 		Workspace: &Workspace{
-			Parameters: options.Parameters,
-			files:      newFileSet(files, options.Open),
-			overrides:  map[string][]source.Node{},
+			Parameters:         options.Parameters,
+			files:              newFileSet(files, options.Open),
+			overrides:          map[string][]source.Node{},
+			omitSecure:         options.OmitSecure,
+			environmentsByName: map[string][]*Environment{},
+			packsByType:        map[string][]*Pack{},
 		},
-		packsByName: map[packName]*Pack{},
-		packNames:   map[*syntax.Resource]string{},
-		recipeTypes: map[string]bool{},
+		packsByName:     map[string][]*Pack{},
+		packsByInstance: map[*eval.Instance]*Pack{},
 	}
 
 	byFormat := classify(files)
 
-	candidates := l.loadBicep(byFormat[formatBicep])
+	candidates := l.findEntrypoints(byFormat)
+	for _, entrypoint := range candidates {
+		l.loadBicep(entrypoint)
+	}
 
 	for _, file := range byFormat[formatJSON] {
 		l.loadJSON(file)
@@ -120,14 +140,13 @@ func Load(files []*source.File, options Options) (*Workspace, *diag.Diagnostic) 
 		l.linkPacks(environment)
 	}
 
+	slices.Sort(l.recipeTypes)
+	l.recipeTypes = slices.Compact(l.recipeTypes)
+
 	l.loadManifests(byFormat[formatManifest], options.Types)
 
 	// An application is recognized by the types that it uses, which are known only now.
-	for _, file := range candidates {
-		if declares(file, l.isKnownType) || mayHideResource(file, l.isKnownType) {
-			l.addBicep(file)
-		}
-	}
+	l.addEntrypoints(candidates)
 
 	if l.isEmpty() && len(byFormat[formatManifest]) == 0 {
 		if len(byFormat[formatARM]) > 0 {
@@ -152,9 +171,8 @@ func Load(files []*source.File, options Options) (*Workspace, *diag.Diagnostic) 
 type loader struct {
 	*Workspace
 
-	packsByName map[packName]*Pack
-	packNames   map[*syntax.Resource]string // the name of each declared or existing pack
-	recipeTypes map[string]bool             // the types that have a recipe, in lower case
+	packsByName     map[string][]*Pack // keyed in lower case
+	packsByInstance map[*eval.Instance]*Pack
 }
 
 func (l *loader) report(diags ...*diag.Diagnostic) { l.Diagnostics = append(l.Diagnostics, diags...) }
@@ -163,8 +181,8 @@ func (l *loader) isEmpty() bool {
 	return len(l.Bicep)+len(l.Packs)+len(l.Environments)+len(l.Diagnostics) == 0
 }
 
-func (l *loader) isKnownType(name string) bool {
-	return l.Types.Has(name) || l.recipeTypes[strings.ToLower(name)]
+func (w *Workspace) isKnownType(name string) bool {
+	return w.Types.Has(name) || w.HasRecipe(name)
 }
 
 func (l *loader) loadManifests(files, fallbacks []*source.File) {

@@ -63,10 +63,28 @@ func (s *scope) evalAccess(access *syntax.Access) (source.Node, error) {
 		return s.missingElement(access, base, name)
 	case element.Override != nil:
 		return source.Node{}, element.Override.Reason
-	case isDeferred && deferred.Source == "": // the access itself is the source code to show
-		return source.Node{}, deferred.Reason
+	case isDeferred:
+		return element, s.checkDeferredElement(access, deferred)
 	default:
 		return element, nil
+	}
+}
+
+// checkDeferredElement returns nil if a deferred element is the result of an access, and otherwise
+// the reason for deferring the access itself.
+func (s *scope) checkDeferredElement(access *syntax.Access, element *value.Deferred) error {
+	//nolint:errorlint // A value that is derived from an absent element is not absent.
+	absent, isAbsent := element.Reason.(*AbsentError)
+
+	switch {
+	case isAbsent && access.Safe:
+		return ErrDeployTime
+	case isAbsent:
+		return s.errorf(absent.Cause, access, "%s", absent.Message)
+	case element.Source == "": // the access is the only source code to show
+		return element.Reason
+	default:
+		return nil
 	}
 }
 

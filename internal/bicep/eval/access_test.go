@@ -3,7 +3,9 @@
 
 package eval_test
 
-import "testing"
+import (
+	"testing"
+)
 
 var accessTests = []exprTest{
 	{"object.a", "1"},

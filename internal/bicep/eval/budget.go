@@ -18,6 +18,8 @@ const (
 	createCost = 32 // of creating an element
 	resultCost = 64 // of returning an element to the caller, who checks it
 
+	instanceCost = 2000 // of a resource or a module call, which the caller renders
+
 	baseAllowance    = 6_000_000
 	allowancePerByte = 128
 
@@ -42,10 +44,14 @@ type budget struct {
 	err error
 }
 
-// newBudget returns the budget for an evaluation with the given parameter values.
-func newBudget(parameters value.Map) *budget {
+// newBudget returns the budget for an evaluation with the parameter values of config.
+func newBudget(config Config) *budget {
 	b := &budget{remaining: baseAllowance, funded: map[*source.File]bool{}}
-	for _, v := range value.Walk(parameters) {
+
+	// Arguments may be computed, so it is the size of their source code that counts.
+	b.remaining += int64(config.Arguments.Range.End.Byte-config.Arguments.Range.Start.Byte) * allowancePerByte
+
+	for _, v := range value.Walk(config.Parameters) {
 		b.remaining += int64(sizeOf(v)) * bytesPerElement * allowancePerByte
 	}
 

@@ -5,6 +5,7 @@ package eval
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -58,7 +59,7 @@ func builtinContains(_ operation, args []argument) (source.Node, error) {
 	case !isString || value.IsNull(container.Value):
 		return source.Node{}, ErrUnsupported
 	case container.IsObject():
-		return boolOf(property(container.Node, text).Exists()), nil
+		return containsKey(container.Node, text)
 	default:
 		contained = slices.ContainsFunc(knownRuns(container.text()), func(run string) bool {
 			return strings.Contains(run, text)
@@ -70,6 +71,17 @@ func builtinContains(_ operation, args []argument) (source.Node, error) {
 	}
 
 	return boolOf(false), requireWhollyKnown(container.Node, item)
+}
+
+// containsKey implements contains for an object. A deployed resource has only those of its deferred
+// properties that turn out to be set.
+func containsKey(object source.Node, key string) (source.Node, error) {
+	element := property(object, key)
+	if reason := requireKnown(element); errors.Is(reason, ErrDeployTime) {
+		return source.Node{}, ErrDeployTime
+	}
+
+	return boolOf(element.Exists()), nil
 }
 
 // equalTo returns a function that reports whether a node is known to equal item.

@@ -36,6 +36,12 @@ var (
 	// deployment with it.
 	ErrFailingCall = errors.New("failing call")
 
+	// ErrInvalidParameter means that a value does not match the declaration of its parameter.
+	ErrInvalidParameter = errors.New("invalid parameter value")
+
+	// ErrMissingModule means that the file of a local module does not exist.
+	ErrMissingModule = errors.New("missing module")
+
 	// ErrSkipped means that the code may be valid, but could not be evaluated.
 	ErrSkipped = errors.New("not evaluated")
 )
@@ -50,6 +56,25 @@ type UnsetParameterError struct{ Name string }
 // Error implements the error interface.
 func (e *UnsetParameterError) Error() string { return "parameter " + e.Name + " is not set" }
 
+// A SecureParameterError is the reason for deferring a parameter under [Config.OmitSecure].
+type SecureParameterError struct{ Name string }
+
+// Error implements the error interface.
+func (e *SecureParameterError) Error() string { return "parameter " + e.Name + " is secure" }
+
+// An AbsentError is the reason for deferring an element that a deployed resource will not have.
+// Reading the element without "?" is an error with the given cause and message.
+type AbsentError struct {
+	Cause   error
+	Message string
+}
+
+// Error implements the error interface.
+func (e *AbsentError) Error() string { return e.Message }
+
+// Unwrap returns [ErrDeployTime].
+func (*AbsentError) Unwrap() error { return ErrDeployTime }
+
 // An UnknownFunctionError is the reason for deferring a call of a function that this package does
 // not implement.
 type UnknownFunctionError struct {
@@ -63,14 +88,6 @@ func (e *UnknownFunctionError) Error() string { return "function " + e.Call.Name
 // DeployTime returns the value of Bicep code that only a deployment can evaluate.
 func DeployTime(code string) *value.Deferred {
 	return &value.Deferred{Source: "${" + code + "}", Reason: ErrDeployTime}
-}
-
-// OpenObject is like [DeployTime] for an object, to which the caller can add what it knows.
-func OpenObject(code string) value.Object {
-	object := source.NewObject()
-	object.Spread(nodeOf(DeployTime(code)))
-
-	return object
 }
 
 // Diagnostic returns the first diagnostic among the reasons why v itself is deferred, or nil. The
@@ -169,6 +186,14 @@ func (s *scope) deferred(expr syntax.Expr, reason error) source.Node {
 
 	if deferred, ok := n.Value.(*value.Deferred); ok {
 		deferred.Type = s.kindOf(expr)
+	}
+
+	if ternary, ok := expr.(*syntax.Ternary); ok {
+		n.Branches = []source.Node{s.element(ternary.Then, ternary.Then), s.element(ternary.Else, ternary.Else)}
+
+		if err := s.at(expr).read(n.Branches...); err != nil {
+			return s.placeholder(expr, err)
+		}
 	}
 
 	return n

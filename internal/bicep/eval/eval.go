@@ -34,9 +34,24 @@ type Config struct {
 	// Parameters holds values for parameters. One that is absent or null has its default.
 	Parameters value.Map
 
+	// Arguments is an object with further values, from a parameter file or a module call.
+	// Parameters takes precedence over it.
+	Arguments source.Node
+
+	// Implicit holds values that the deployment tool supplies for string parameters that the user
+	// leaves out. They take precedence over defaults.
+	Implicit value.Map
+
+	// IgnoreDefaults defers the parameters that are left out, as if they had no defaults.
+	IgnoreDefaults bool
+
+	// OmitSecure defers the parameters that are marked @secure(), so that no result has their
+	// values.
+	OmitSecure bool
+
 	// Resource returns what a reference to a resource evaluates to, or nil if nothing but its name
 	// is known.
-	Resource func(*syntax.Resource) value.Value
+	Resource func(*Instance) value.Value
 
 	// Advice maps an undeclared name to the sentence that tells users how to fix it.
 	Advice map[string]string
@@ -83,11 +98,13 @@ type Deferral struct {
 type Evaluator struct {
 	file   *syntax.File
 	config Config
-	budget *budget // shared with the evaluators that this one creates
+	budget *budget   // shared with the evaluators that this one creates
+	call   *Instance // the module call that the file is evaluated for, or nil
 
-	values map[syntax.Expr]source.Node // the initializers that have been evaluated
-	types  map[*syntax.TypeDecl]Type
-	active map[syntax.Node]bool // the initializers and functions being evaluated
+	instances map[syntax.Decl][]*Instance
+	values    map[syntax.Node]source.Node // the parameters, initializers and references that have been evaluated
+	types     map[*syntax.TypeDecl]Type
+	active    map[syntax.Node]bool // the initializers and functions being evaluated
 
 	// imported is shared by the evaluators of all files that one file imports.
 	imported map[*syntax.File]*Evaluator
@@ -95,7 +112,7 @@ type Evaluator struct {
 
 // New returns an evaluator for a file.
 func New(file *syntax.File, config Config) *Evaluator {
-	return newEvaluator(file, config, newBudget(config.Parameters))
+	return newEvaluator(file, config, newBudget(config))
 }
 
 // newEvaluator returns an evaluator that draws on the given budget.
@@ -103,44 +120,31 @@ func newEvaluator(file *syntax.File, config Config, b *budget) *Evaluator {
 	b.fund(file.Source)
 
 	return &Evaluator{
-		file:     file,
-		config:   config,
-		budget:   b,
-		values:   map[syntax.Expr]source.Node{},
-		types:    map[*syntax.TypeDecl]Type{},
-		active:   map[syntax.Node]bool{},
-		imported: map[*syntax.File]*Evaluator{},
+		file:      file,
+		config:    config,
+		values:    map[syntax.Node]source.Node{},
+		instances: map[syntax.Decl][]*Instance{},
+		types:     map[*syntax.TypeDecl]Type{},
+		active:    map[syntax.Node]bool{},
+		imported:  map[*syntax.File]*Evaluator{},
+		budget:    b,
 	}
 }
 
 // Eval returns the value of a top-level expression of the file.
 func (e *Evaluator) Eval(expr syntax.Expr) source.Node { return (&scope{Evaluator: e}).result(expr) }
 
-// Condition returns the condition of a resource, which is true if it has none, and any diagnostic
-// from evaluating it.
-func (e *Evaluator) Condition(resource *syntax.Resource) (value.Value, *diag.Diagnostic) {
-	if resource.Condition == nil {
-		return value.Bool(true), nil
-	}
+// child returns an evaluator for a file that e imports or deploys. It has neither the parameters
+// nor the resources of e.
+func (e *Evaluator) child(file *syntax.File) *Evaluator {
+	config := e.config
+	config.Parameters, config.Arguments, config.Implicit = nil, source.Node{}, nil
+	config.IgnoreDefaults, config.Resource = false, nil
 
-	condition := e.Eval(resource.Condition).Value
+	child := newEvaluator(file, config, e.budget)
+	child.imported = e.imported
 
-	return condition, Diagnostic(condition)
-}
-
-// Body returns the body of a resource, positioned at its declaration. It returns a diagnostic if
-// the body is neither an object nor unknown.
-func (e *Evaluator) Body(resource *syntax.Resource) (source.Node, *diag.Diagnostic) {
-	body := e.Eval(resource.Body)
-	body.Key = resource.Range()
-
-	if body.IsObject() || value.IsUnknown(body.Value) {
-		return body, nil
-	}
-
-	notObject := e.errorf(ErrInvalid, resource.Body, "The body of a resource must be an object literal: { name: … }.")
-
-	return body, cmp.Or(Diagnostic(body.Value), notObject)
+	return child
 }
 
 func (e *Evaluator) errorf(cause error, at syntax.Node, format string, args ...any) *diag.Diagnostic {
@@ -154,7 +158,8 @@ type scope struct {
 	// locals holds the variables of enclosing loops, lambdas and functions.
 	locals map[string]source.Node
 
-	// inDefault reports whether the expression is part of a parameter's default.
+	// inDefault reports whether the expression supplies the value of a parameter: as its default,
+	// in a parameter file or in a module call.
 	inDefault bool
 }
 

@@ -114,7 +114,9 @@ func TestBody(t *testing.T) {
 		files := newFileSet(c.Inputs)
 		file := files["main.bicep"]
 
-		body, err := eval.New(file, eval.Config{Files: files}).Body(syntax.DeclsOf[*syntax.Resource](file)[0])
+		instance := eval.New(file, eval.Config{Files: files}).Instances()[0]
+
+		body, err := instance.Body(), instance.Err()
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -163,11 +165,11 @@ func FuzzEval(f *testing.F) {
 				evaluator.TypeOf(decl)
 			case *syntax.Var:
 				fixture.Native(evaluator.Eval(decl.Value).Value)
-			case *syntax.Resource:
-				body, _ := evaluator.Body(decl)
-				condition, _ := evaluator.Condition(decl)
-				fixture.Native(value.List{body.Value, condition})
 			}
+		}
+
+		for _, instance := range evaluator.Instances() {
+			fixture.Native(value.List{instance.Body().Value, instance.Condition})
 		}
 	})
 }

@@ -15,10 +15,10 @@ import (
 
 // open returns the file at a path. An error is positioned at the given node.
 func (e *Evaluator) open(path string, at syntax.Node) (*source.File, error) {
-	const notPassed = "The file %s was not passed, so the values from it are not checked. %s"
+	const unavailable = "The file %s was not passed, so the values from it are not checked. %s"
 
 	if e.config.Files == nil {
-		return nil, e.errorf(ErrSkipped, at, notPassed, diag.Quote(path), "Pass it too.")
+		return nil, e.errorf(ErrSkipped, at, unavailable, diag.Quote(path), "Pass it too.")
 	}
 
 	file, err := e.config.Files.Open(e.file.Source, path)
@@ -28,7 +28,7 @@ func (e *Evaluator) open(path string, at syntax.Node) (*source.File, error) {
 		return nil, e.errorf(ErrSkipped, at,
 			"The file %s does not exist, so the values from it are not checked.", diag.Quote(path))
 	case err != nil:
-		return nil, e.errorf(ErrSkipped, at, notPassed, diag.Quote(path), err)
+		return nil, e.errorf(ErrSkipped, at, unavailable, diag.Quote(path), err)
 	default:
 		return file, nil
 	}
@@ -52,11 +52,7 @@ func (e *Evaluator) resolveImport(from *syntax.Import, name string, use syntax.N
 	}
 
 	if e.imported[file] == nil {
-		config := e.config
-		config.Parameters, config.Resource = nil, nil // exports cannot refer to either
-
-		e.imported[file] = newEvaluator(file, config, e.budget)
-		e.imported[file].imported = e.imported
+		e.imported[file] = e.child(file)
 	}
 
 	return e.imported[file], decl, nil

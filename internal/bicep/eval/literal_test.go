@@ -3,7 +3,9 @@
 
 package eval_test
 
-import "testing"
+import (
+	"testing"
+)
 
 var literalTests = []exprTest{
 	{"9007199254740993", "9007199254740993"},

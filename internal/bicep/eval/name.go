@@ -10,7 +10,6 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/syntax"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
 // namespaces are the names that every file has without declaring them.
@@ -91,11 +90,10 @@ func (e *Evaluator) evalDecl(decl syntax.Decl) (source.Node, error) {
 		return e.evalImport(decl, decl.Original, decl)
 
 	case *syntax.Resource:
-		if e.config.Resource != nil {
-			if v := e.config.Resource(decl); v != nil {
-				return nodeOf(v), nil
-			}
-		}
+		return e.evalReference(decl, decl.Body)
+
+	case *syntax.Module:
+		return e.evalReference(decl, decl.Body)
 
 	case *syntax.BadDecl:
 		return source.Node{}, decl.Err
@@ -121,42 +119,4 @@ func (s *scope) evalOnce(initializer syntax.Expr) (source.Node, error) {
 	s.values[initializer] = n
 
 	return n, nil
-}
-
-func (e *Evaluator) evalParam(param *syntax.Param) (source.Node, error) {
-	name, declared := param.Symbol(), e.typeOf(param.Type)
-
-	switch given := e.config.Parameters[name]; {
-	case !value.IsNull(given):
-		return source.Node{Value: convert(given, declared.Kind), Origin: source.Origin{Parameter: true}}, nil
-	case param.Default != nil:
-		return (&scope{Evaluator: e, inDefault: true}).evalOnce(param.Default)
-	case declared.Nullable:
-		return nodeOf(value.Null{}), nil
-	default:
-		unset := &value.Deferred{Source: "${" + name + "}", Type: declared.Kind, Reason: &UnsetParameterError{name}}
-		return nodeOf(unset), nil
-	}
-}
-
-// convert converts a scalar to the declared kind of its parameter, if it can. Values from a command
-// line or from a Terraform map are strings, whatever their meaning.
-func convert(v value.Value, kind value.Kind) value.Value {
-	switch v := v.(type) {
-	case value.String:
-		if number, ok := value.ParseNumber(string(v)); ok && kind == value.KindNumber {
-			return number
-		}
-
-		if kind == value.KindBool && (v == "true" || v == "false") {
-			return value.Bool(v == "true")
-		}
-
-	case value.Number, value.Bool:
-		if kind == value.KindString {
-			return value.String(value.Display(v))
-		}
-	}
-
-	return v
 }

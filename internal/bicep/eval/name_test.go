@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/eval"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/syntax"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/fixture"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
@@ -27,9 +26,9 @@ func TestVariablesAreEvaluatedOnce(t *testing.T) {
 func TestResourceReferences(t *testing.T) {
 	file := parse(t, "resource db 'A.B/c@1' = { name: 'd' }\nvar result = [db.name, db.id, db.properties.host]")
 
-	resource := func(r *syntax.Resource) value.Value {
+	resource := func(r *eval.Instance) value.Value {
 		return value.Map{
-			"id":         value.String(r.Symbol() + r.Type.Version),
+			"id":         value.String(r.Address + r.Resource.Type.Version),
 			"properties": eval.DeployTime("db.properties"),
 		}
 	}

@@ -3,7 +3,9 @@
 
 package eval_test
 
-import "testing"
+import (
+	"testing"
+)
 
 var operatorTests = []exprTest{
 	{"!true || true", "true"},

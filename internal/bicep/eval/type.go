@@ -50,6 +50,9 @@ func (e *Evaluator) TypeOf(param *syntax.Param) Type {
 	return t
 }
 
+// EvalType returns the type that a type expression denotes.
+func (e *Evaluator) EvalType(expr syntax.Type) Type { return e.typeOf(expr) }
+
 func (e *Evaluator) typeOf(expr syntax.Type) Type {
 	switch expr := expr.(type) {
 	case *syntax.NamedType:

@@ -28,6 +28,11 @@ type File struct {
 	// as targetScope, are checked for syntax and then dropped.
 	Decls []Decl
 
+	// Using is the path in the using statement of a parameter file, and Extends reports whether the
+	// file inherits from another.
+	Using   Constant
+	Extends bool
+
 	// Disabled maps a line number to the codes that #disable-next-line directives disable for it. A
 	// directive applies to the next line that has code on it.
 	Disabled map[int][]string
@@ -152,11 +157,9 @@ type (
 	}
 )
 
-// IsLoop reports whether the resource is declared in a loop.
-func (r *Resource) IsLoop() bool {
-	_, ok := r.Body.(*For)
-	return ok
-}
+// IsLocal reports whether the module is a Bicep file, rather than a compiled template or an
+// artifact in a registry.
+func (m *Module) IsLocal() bool { return m.Path.IsLocalBicep() }
 
 // A Constant is a string literal without interpolation.
 type Constant struct {
@@ -166,6 +169,11 @@ type Constant struct {
 
 // Range implements [Node].
 func (c Constant) Range() diag.Range { return c.rng }
+
+// IsLocalBicep reports whether c is the path of a Bicep file.
+func (c Constant) IsLocalBicep() bool {
+	return !strings.Contains(c.Text, ":") && strings.HasSuffix(strings.ToLower(c.Text), ".bicep")
+}
 
 // A ResourceType is the type string of a resource: 'extension:Name@Version'.
 type ResourceType struct {

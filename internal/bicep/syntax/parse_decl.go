@@ -291,9 +291,18 @@ func (p *parser) parseExtension() []Decl {
 	keyword := p.next()
 
 	name := ""
-	if ident, ok := p.parseExprOnLine().(*Ident); ok {
+	operand := p.parseExprOnLine()
+
+	if ident, ok := operand.(*Ident); ok {
 		name = ident.Name
 	}
+
+	if literal, ok := operand.(*String); ok && keyword.is("using") {
+		path, _ := literal.Constant()
+		p.file.Using = Constant{Text: path, rng: literal.Range()}
+	}
+
+	p.file.Extends = p.file.Extends || keyword.is("extends")
 
 	if p.at("with") {
 		p.next()

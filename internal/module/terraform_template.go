@@ -1,0 +1,89 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package module
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+// Radius writes parameters into main.tf.json without escaping them
+// (pkg/recipes/terraform/config/config.go). There, each string and each key is a template.
+
+// templateOpening matches the start of an interpolation or a directive, which may be escaped.
+var templateOpening = regexp.MustCompile(`[$%]\{`)
+
+// maxTemplateLength bounds the recursion of the HCL parser, which has no limit of its own.
+const maxTemplateLength = 32 << 10
+
+// FailingTemplate returns the sequence "${" or "%{" because of which Terraform fails on a string in
+// the parameters of a recipe. It returns "" if there is none, or if that depends on a gap.
+func FailingTemplate(text value.Text) string {
+	masked := text.Masked()
+	if !templateOpening.MatchString(masked) || len(masked) > maxTemplateLength {
+		return ""
+	}
+
+	failure := findFailure(masked)
+	if failure == nil {
+		return ""
+	}
+
+	openings := templateOpening.FindAllStringIndex(masked[:min(failure.End.Byte, len(masked))], -1)
+	if len(openings) == 0 {
+		return ""
+	}
+
+	last := openings[len(openings)-1]
+
+	for _, gap := range text.Gaps {
+		if gap.Overlaps(value.Span{Start: last[0], End: failure.End.Byte}) {
+			return ""
+		}
+	}
+
+	return masked[last[0]:last[1]]
+}
+
+// findFailure returns the range of a syntax error or an undefined name in a template, or nil.
+func findFailure(template string) *hcl.Range {
+	expr, diags := hclsyntax.ParseTemplate([]byte(template), "", hcl.InitialPos)
+	if diags.HasErrors() {
+		return diags[0].Subject
+	}
+
+	// The root module that Radius generates declares no variables, local values or resources.
+	for _, traversal := range expr.Variables() {
+		isBuiltin := len(traversal) > 1 && slices.Contains([]string{"path", "terraform"}, traversal.RootName())
+		if !isBuiltin {
+			return traversal[0].SourceRange().Ptr()
+		}
+	}
+
+	return nil
+}
+
+// evaluateTemplates returns v with its strings as the module receives them. One that has more than
+// escape sequences becomes unknown, since an interpolation can produce any type.
+func evaluateTemplates(v value.Value) value.Value {
+	return value.Transform(v, func(_ *value.Path, leaf value.Value) value.Value {
+		text, _ := value.TextOf(leaf)
+		if !templateOpening.MatchString(text.Masked()) {
+			return nil
+		}
+
+		hasUnescaped := templateOpening.MatchString(strings.NewReplacer("$${", "", "%%{", "").Replace(text.Source))
+		if hasUnescaped || len(text.Gaps) > 0 {
+			return value.UnknownOf(value.KindAny)
+		}
+
+		return value.String(strings.NewReplacer("$${", "${", "%%{", "%{").Replace(text.Source))
+	})
+}

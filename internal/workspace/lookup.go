@@ -1,0 +1,155 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package workspace
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+// This file finds packs and environments by name. A repository may have several with one name, and
+// a reference then means the nearest in the directory tree.
+
+// A declared is a [*Pack] or an [*Environment].
+type declared[T any] interface {
+	declaration() *Declaration
+	equals(T) bool
+}
+
+func (d *Declaration) declaration() *Declaration { return d }
+
+// Nearest returns the candidates that are nearest to a file, without those that equal an earlier
+// one. It prefers the declarations of the given entrypoint, which may be nil.
+func Nearest[T declared[T]](candidates []T, file string, entrypoint *Entrypoint) []T {
+	nearest := source.Nearest(file, candidates, func(candidate T) string { return candidate.declaration().Range.File })
+
+	own := slices.DeleteFunc(slices.Clone(candidates), func(candidate T) bool {
+		return entrypoint == nil || candidate.declaration().Entrypoint != entrypoint
+	})
+	if len(own) > 0 {
+		nearest = own
+	}
+
+	return slices.CompactFunc(nearest, T.equals)
+}
+
+func (p *Pack) equals(other *Pack) bool {
+	return p == other || p.Declaration.equals(&other.Declaration)
+}
+
+func (e *Environment) equals(other *Environment) bool {
+	return e.Declaration.equals(&other.Declaration) && slices.EqualFunc(e.Packs, other.Packs, (*Pack).equals)
+}
+
+// equals reports whether two declarations have the same name and properties.
+func (d *Declaration) equals(other *Declaration) bool {
+	// A deferred value is represented by its source code. It is wrapped so that it equals no
+	// string.
+	normalize := func(d *Declaration) value.Value {
+		return value.Transform(d.Properties.Value, func(_ *value.Path, leaf value.Value) value.Value {
+			if deferred, ok := leaf.(*value.Deferred); ok {
+				return value.List{value.String(deferred.Source)}
+			}
+
+			return nil
+		})
+	}
+
+	return d.Name == other.Name && value.Equal(normalize(d), normalize(other))
+}
+
+// Tie returns the diagnostic for a reference at rng that fits two declarations equally well. Its
+// cause is [ErrDuplicate], unless they are one declaration with different parameter files. Then it
+// has no cause, and asks the user to choose.
+func Tie(rng diag.Range, a, b *Declaration) *diag.Diagnostic {
+	if a.Range == b.Range && a.Entrypoint != nil && a.Entrypoint.Ambiguity != nil {
+		return a.Entrypoint.Ambiguity
+	}
+
+	return diag.Errorf(ErrDuplicate, rng, "%s is declared differently in %s and in %s. Rename one, or pass only one.",
+		diag.Quote(a.Name), a.Range, b.Range)
+}
+
+// EnvironmentsNamed returns the environments that have the given name, or the name at the end of
+// the given ID.
+func (w *Workspace) EnvironmentsNamed(nameOrID string) []*Environment {
+	return w.environmentsByName[strings.ToLower(lastSegment(nameOrID))]
+}
+
+// EnvironmentNames returns the sorted names of all environments, without duplicates.
+func (w *Workspace) EnvironmentNames() []string {
+	names := make([]string, len(w.Environments))
+	for i, e := range w.Environments {
+		names[i] = e.Name
+	}
+
+	slices.Sort(names)
+
+	return slices.Compact(names)
+}
+
+// Select returns the environments with the given name, ID or else address, or an error if there are
+// none. An ID selects nothing without an error if the workspace has no environments, since that one
+// is deployed already.
+func (w *Workspace) Select(selector string) ([]*Environment, *diag.Diagnostic) {
+	selected := w.EnvironmentsNamed(selector)
+	if len(selected) == 0 {
+		selected = slices.DeleteFunc(slices.Clone(w.Environments), func(e *Environment) bool {
+			return e.Address != selector
+		})
+	}
+
+	isDeployed := IsID(selector) && len(w.Environments) == 0
+	if len(selected) > 0 || isDeployed {
+		return selected, nil
+	}
+
+	return nil, diag.Newf("There is no environment %s. The files have %s.",
+		diag.Quote(lastSegment(selector)), cmp.Or(diag.QuotedList(w.EnvironmentNames(), "and"), "none"))
+}
+
+// IsID reports whether s is meant as a resource ID rather than a name.
+func IsID(s string) bool { return strings.HasPrefix(s, "/") }
+
+// lastSegment returns the name at the end of an ID. It returns a name unchanged.
+func lastSegment(id string) string { return id[strings.LastIndexByte(id, '/')+1:] }
+
+// UnattachedPacks returns the packs that have a recipe for a type, and that no environment lists.
+// Radius's deployment workflow attaches such packs to the environment.
+func (w *Workspace) UnattachedPacks(resourceType string) []*Pack {
+	return slices.DeleteFunc(slices.Clone(w.packsByType[strings.ToLower(resourceType)]), func(p *Pack) bool {
+		return p.attached
+	})
+}
+
+// HasRecipe reports whether any pack has a recipe for a type.
+func (w *Workspace) HasRecipe(resourceType string) bool {
+	return len(w.packsByType[strings.ToLower(resourceType)]) > 0
+}
+
+// foreignType matches the resource types of Azure, AWS and Kubernetes.
+var foreignType = regexp.MustCompile(`^(?i:Microsoft\.|AWS\.)|^[a-z0-9.-]*(?:/|$)`)
+
+// IsForeignType reports whether a resource type belongs to Azure, AWS or Kubernetes rather than to
+// Radius.
+func (w *Workspace) IsForeignType(name string) bool {
+	return !w.isKnownType(name) && foreignType.MatchString(name)
+}
+
+// RecipeTypes returns the sorted types for which any pack has a recipe. The caller must not modify
+// the result.
+func (w *Workspace) RecipeTypes() []string { return w.recipeTypes }
+
+// UndeclaredEnvironment returns an environment that is not in the workspace, given its name or ID.
+// That may be "".
+func UndeclaredEnvironment(nameOrID string) *Environment {
+	name := lastSegment(nameOrID)
+	return &Environment{Declaration: Declaration{Name: name, NameValue: value.String(name)}}
+}

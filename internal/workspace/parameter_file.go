@@ -1,0 +1,167 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package workspace
+
+import (
+	"cmp"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/eval"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/syntax"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
+)
+
+// parameterFiles assigns parameter files to the Bicep files that they apply to.
+type parameterFiles struct {
+	*loader
+
+	entrypoints map[*syntax.File][]*Entrypoint
+	ambiguous   map[*syntax.File]diag.Diagnostics // about JSON files that fit other Bicep files too
+	unused      map[*syntax.File]diag.Diagnostics // about JSON files that fit only in part
+}
+
+func newParameterFiles(l *loader) *parameterFiles {
+	return &parameterFiles{
+		loader:      l,
+		entrypoints: map[*syntax.File][]*Entrypoint{},
+		ambiguous:   map[*syntax.File]diag.Diagnostics{},
+		unused:      map[*syntax.File]diag.Diagnostics{},
+	}
+}
+
+// addBicep adds a .bicepparam file. It returns the file that its using statement names, or nil if
+// that is not a local file or is not available.
+func (p *parameterFiles) addBicep(file *syntax.File) *syntax.File {
+	if !file.Using.IsLocalBicep() {
+		return nil
+	}
+
+	src, err := p.files.find(file.Source, file.Using.Text)
+	if err != nil {
+		p.report(diag.Errorf(eval.ErrSkipped, file.Using.Range(),
+			"These parameters are not used, because %s is not among the files. Pass it too, or correct its path.",
+			diag.Quote(file.Using.Text)))
+
+		return nil
+	}
+
+	target := p.files.Parse(src)
+	p.entrypoints[target] = append(p.entrypoints[target], &Entrypoint{
+		File:          target,
+		ParameterFile: file.Source.Name,
+		Arguments:     eval.New(file, p.evalConfig()).Arguments(),
+		diagnostics:   file.Errors,
+	})
+
+	return target
+}
+
+// addJSON adds each JSON parameter file to the root in its directory that declares all of its
+// parameters.
+func (p *parameterFiles) addJSON(files []*source.File, roots []*syntax.File) {
+	byDirectory := map[string][]*syntax.File{}
+
+	for _, root := range roots {
+		directory := path.Dir(root.Source.Name)
+		byDirectory[directory] = append(byDirectory[directory], root)
+	}
+
+	for _, file := range files {
+		p.addJSONFile(file, byDirectory[path.Dir(file.Name)])
+	}
+}
+
+func (p *parameterFiles) addJSONFile(file *source.File, neighbors []*syntax.File) {
+	document, err := file.JSON()
+	parameters := document.Get("parameters")
+
+	if err == nil && len(parameters.Keys()) == 0 {
+		return
+	}
+
+	targets := slices.DeleteFunc(slices.Clone(neighbors), func(root *syntax.File) bool {
+		return err != nil || !declaresParameters(root, parameters.Keys())
+	})
+
+	switch len(targets) {
+	case 0:
+		unused := cmp.Or(err, diag.Errorf(eval.ErrSkipped, parameters.Key,
+			"These parameters are not used, because no Bicep file in this directory declares all of them."))
+
+		for _, root := range neighbors {
+			p.unused[root] = append(p.unused[root], unused)
+		}
+
+	case 1:
+		entrypoint := &Entrypoint{File: targets[0], ParameterFile: file.Name, Arguments: jsonArguments(parameters)}
+		p.entrypoints[targets[0]] = append(p.entrypoints[targets[0]], entrypoint)
+
+	default:
+		ambiguous := diag.Errorf(eval.ErrSkipped, parameters.Key,
+			"These parameters are not used, because it is ambiguous whether they are for %s or %s. "+
+				"Use a .bicepparam file, or pass only one of the Bicep files.",
+			diag.Quote(targets[0].Source.Name), diag.Quote(targets[1].Source.Name))
+
+		for _, root := range targets {
+			p.ambiguous[root] = append(p.ambiguous[root], ambiguous)
+		}
+	}
+}
+
+// declaresParameters reports whether a file has all the given parameters. Azure ignores their case.
+func declaresParameters(file *syntax.File, names []string) bool {
+	declared := map[string]bool{}
+	for _, param := range syntax.DeclsOf[*syntax.Param](file) {
+		declared[strings.ToLower(param.Symbol())] = true
+	}
+
+	return !slices.ContainsFunc(names, func(name string) bool { return !declared[strings.ToLower(name)] })
+}
+
+// jsonArguments returns the values in the "parameters" of a JSON parameter file. One that refers to
+// a key vault is deferred.
+func jsonArguments(parameters source.Node) source.Node {
+	arguments := source.NewObject()
+
+	for name, parameter := range parameters.Fields() {
+		argument := parameter.Get("value")
+		if !argument.Exists() {
+			argument = parameter.WithValue(eval.DeployTime(name))
+		}
+
+		arguments.Fields[name] = argument
+	}
+
+	return parameters.WithValue(arguments)
+}
+
+// entrypointsOf returns an entrypoint for each parameter file of a root, or one without any.
+func (p *parameterFiles) entrypointsOf(root *syntax.File) []*Entrypoint {
+	entrypoints := p.entrypoints[root]
+	if len(entrypoints) == 0 {
+		entrypoints = []*Entrypoint{{File: root}}
+	}
+
+	ambiguity := cmp.Or(p.ambiguous[root]...)
+
+	if len(entrypoints) > 1 {
+		var names []string
+		for _, entrypoint := range entrypoints {
+			names = append(names, entrypoint.ParameterFile)
+		}
+
+		ambiguity = diag.Newf("%s has the parameter files %s. Pass only one of them.",
+			diag.Quote(root.Source.Name), diag.QuotedList(names, "and"))
+	}
+
+	for _, entrypoint := range entrypoints {
+		entrypoint.Ambiguity = ambiguity
+		entrypoint.diagnostics = slices.Concat(entrypoint.diagnostics, p.ambiguous[root], p.unused[root])
+	}
+
+	return entrypoints
+}
