@@ -6,6 +6,7 @@
 package bench_test
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -144,6 +145,7 @@ func BenchmarkGrowth(b *testing.B) {
 		"parameters":  func(n int) job { return newJob(ours.parameters(n), 0) },
 		"properties":  func(n int) job { return newJob(ours.parameters(10), n) },
 		"expressions": func(n int) job { return newJob(map[string]string{"a": strings.Repeat(ours[0]+" ", n)}, 0) },
+		"unset":       func(n int) job { return newJob(unsetTests(n), n) },
 	}
 
 	for _, name := range slices.Sorted(maps.Keys(dimensions)) {
@@ -151,5 +153,34 @@ func BenchmarkGrowth(b *testing.B) {
 		for _, n := range []int{100, 1000, 10000} {
 			previous = measure(b, fmt.Sprintf("%s=%d", name, n), previous, "times-previous", dimensions[name](n).run)
 		}
+	}
+}
+
+// unsetTests returns n parameters, each of which tests another property that is not set.
+func unsetTests(n int) map[string]string {
+	parameters := make(map[string]string, n)
+	for i := range n {
+		parameters[fmt.Sprint("parameter", i)] = fmt.Sprintf("{{context.resource.properties.property%d == null}}", n+i)
+	}
+
+	return parameters
+}
+
+// BenchmarkLongExpression measures the error for an expression that is far over Radius's limit.
+func BenchmarkLongExpression(b *testing.B) {
+	const operand = path + ` == "S" || `
+
+	var previous float64
+
+	for _, size := range []int{50_000, 500_000, 5_000_000} {
+		j := newJob(map[string]string{"a": "{{" + strings.Repeat(operand, size/len(operand)) + "true}}"}, 0)
+
+		previous = measure(b, fmt.Sprint("bytes=", size), previous, "times-previous", func() error {
+			if j.run() == nil {
+				return errors.New("the expression was accepted")
+			}
+
+			return nil
+		})
 	}
 }

@@ -1,24 +1,36 @@
+variable "database_host" {
+  type    = string
+  default = "orders.example.com"
+}
+
+variable "database_password" {
+  type      = string
+  default   = "not-for-production"
+  sensitive = true
+}
+
+# Like the host of a real database, the output is unknown in a plan that changes it.
+resource "terraform_data" "database" {
+  input = var.database_host
+}
+
+locals {
+  recipe = yamldecode(file("${path.module}/parameters.yaml"))
+}
+
 module "services" {
   source = "./modules/services"
 
   services = {
     worker = { size = "S" }
-    web = {
-      size     = "L"
-      public   = true
-      zones    = ["1", "2"]
-      database = { name = "orders", properties = { host = "orders.example.com" } }
-    }
+    web    = { size = "L", port = 443 }
   }
 
-  parameters = {
-    name         = "shop-{{context.resource.name}}"
-    replicas     = "{{context.resource.properties.size == \"S\" ? 1 : 3}}"
-    public       = "{{context.resource.properties.public}}"
-    zones        = "{{context.resource.properties.zones}}"
-    labels       = { size = "{{context.resource.properties.size}}" }
-    databaseHost = "{{context.resource.connections.database.name == null ? \"localhost\" : context.resource.connections.database.properties.host}}"
-  }
+  database_host     = terraform_data.database.output
+  database_password = var.database_password
+
+  parameters        = local.recipe.parameters
+  secret_parameters = local.recipe.secrets
 }
 
 output "services" {

@@ -18,9 +18,12 @@ data "paramresolver_parameters" "orders" {
   parameters = {
     name                       = "psql-{{context.resource.name}}"
     administratorLoginPassword = "{{context.resource.properties.password}}"
+    replicationPassword        = var.password
   }
 
-  sensitive_paths = ["context.resource.properties.password"]
+  sensitive_paths      = ["context.resource.properties.password"]
+  sensitive_parameters = ["replicationPassword"]
+  strict               = true
 }
 
 output "resolved" {

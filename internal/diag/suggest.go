@@ -5,7 +5,6 @@ package diag
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -59,52 +58,6 @@ func Nearest(n int, name string, candidates []string) []string {
 	})
 
 	return sorted[:min(n, len(sorted))]
-}
-
-// Misspelled returns the candidate of which name is a typo, or "" if there is none. It is stricter
-// than [Closest], because it is for names that may well be valid: "sise" and "pasword" are typos,
-// but "tags" beside "tag", "httpsPort" beside "httpPort" and "cpu" beside "gpu" are distinct names.
-func Misspelled(name string, candidates []string) string {
-	for _, candidate := range candidates {
-		if candidate != name && isTypo(name, candidate) {
-			return candidate
-		}
-	}
-
-	return ""
-}
-
-var (
-	// word matches a word of a name, and captures its first and last letter.
-	word = regexp.MustCompile(`(\p{L})\p{Ll}+(\p{Ll})`)
-
-	// soundAlike maps letters that are easily confused to the same letter.
-	soundAlike = strings.NewReplacer("z", "s", "e", "a", "i", "a", "o", "a", "u", "a", "y", "a")
-)
-
-// isTypo reports whether a and b differ only in case, by two swapped characters, or by one letter
-// inside a word that is missing or sounds like the other.
-func isTypo(a, b string) bool {
-	if strings.EqualFold(a, b) {
-		return true
-	}
-
-	if distance(a, b) != 1 {
-		return false
-	}
-
-	lettersA, lettersB := []rune(a), []rune(b)
-	slices.Sort(lettersA)
-	slices.Sort(lettersB)
-
-	if slices.Equal(lettersA, lettersB) {
-		return true
-	}
-
-	insideWord := word.ReplaceAllString(a, "$1$2") == word.ReplaceAllString(b, "$1$2")
-	missingLetter := len(lettersA) != len(lettersB)
-
-	return insideWord && (missingLetter || soundAlike.Replace(a) == soundAlike.Replace(b))
 }
 
 // maxCompared is the length of the longest name whose spelling is compared, which takes quadratic

@@ -64,6 +64,9 @@ func TestAllAcceptsOtherLanguages(t *testing.T) {
 	inputs := []string{
 		`{"context": {{context.resource.properties.size == null ? 1 : 2}}}`,
 		`{{ .Values.size }} {{ $x.context.resource }} {{"context.resource.name"}}`,
+		"{{ .context.Release.Name }}",
+		"Answer from this: {{context}}",
+		"<h1>{{ properties.title }}</h1>",
 		`${var.name} {"context": {"resource": {}}}`,
 	}
 

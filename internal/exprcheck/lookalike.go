@@ -46,8 +46,22 @@ func checkPlainText(t paramresolver.Template, span value.Span) diag.Diagnostics 
 	var diags diag.Diagnostics
 
 	text := span.Of(t.Text)
-	for _, match := range bracedName.FindAllStringSubmatchIndex(text, -1) {
+
+	matches := bracedName.FindAllStringSubmatchIndex(text, -1)
+	if len(matches) == 0 {
+		return nil
+	}
+
+	// Prose and markup are often templates for another program, such as a prompt or a page.
+	isDocument := strings.ContainsAny(strings.TrimSpace(bracedName.ReplaceAllString(text, "")), " \n<")
+
+	for _, match := range matches {
 		braces, name := text[match[2]:match[3]], text[match[4]:match[5]]
+
+		isPlaceholder := strings.HasSuffix(text[:match[1]], "}")
+		if isDocument && isPlaceholder && isCommonVariable(name) {
+			continue
+		}
 
 		if advice := adviceFor(braces, name); advice != "" {
 			lookalike := value.Span{Start: match[0], End: match[1]}.Shift(span.Start)
@@ -58,11 +72,17 @@ func checkPlainText(t paramresolver.Template, span value.Span) diag.Diagnostics 
 	return diags
 }
 
+// isCommonVariable reports whether other template languages commonly use a name that resembles a
+// context path.
+func isCommonVariable(name string) bool {
+	return name == "context" || strings.HasPrefix(name, "properties.")
+}
+
 // adviceFor says how to turn a name in braces into an expression. It returns "" if the name does
 // not resemble a context path.
 func adviceFor(braces, name string) string {
 	switch {
-	case strings.HasPrefix(name, ".context."):
+	case strings.HasPrefix(name, ".") && paramresolver.IsValidPath(name[1:]):
 		return fmt.Sprintf("Remove the dot before %s.", name[1:])
 	case braces == "{" && paramresolver.IsValidPath(name):
 		return "An expression has two braces on each side."

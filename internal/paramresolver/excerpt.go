@@ -5,8 +5,8 @@ package paramresolver
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
+	"unicode"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
@@ -14,96 +14,156 @@ import (
 
 // An expression that lacks a quote or its "}}" runs on into the rest of the string, which may be a
 // document with a password in it. This file decides how much of an expression a diagnostic may
-// show.
+// show. SECURITY.md states the rule and its limits.
 
-var (
-	// throughFirstPath matches the start of an expression up to the end of the path that made it
-	// one.
-	throughFirstPath = regexp.MustCompile(`^\{\{[\s{]*(?:[^,;{}\r\n]*?context\.[\pL\pN_.]*)?`)
+// completeErrors extends the excerpts of the syntax errors in t to what is safe to show.
+func (t Template) completeErrors() {
+	// These count the braces that the text outside the expressions leaves open.
+	openAtEnd, openSoFar := openBraces(t.Text), 0
+	for _, e := range t.Expressions {
+		openAtEnd -= openBraces(e.Source)
+	}
 
-	// safeTokenPrefix matches an operator, a word, or the start of a path. The rest of a path token
-	// may be a URL that the expression ran into.
-	safeTokenPrefix = regexp.MustCompile(`^(?:[\pL\pN_.]+|[=?:&|!(]+)`)
+	end := 0
+	for _, e := range t.Expressions {
+		openSoFar += openBraces(t.Text[end:e.Offset])
+		end = e.Span().End
 
-	// quotedText matches from a double quote to the next one, or to the end.
-	quotedText = regexp.MustCompile(`"[^"]*"?`)
-
-	// intendedString matches quoted text with balanced braces, which is unlikely to be the product
-	// of a missing quote.
-	intendedString = regexp.MustCompile(`^"(?:[^"{}]|\$?\{[^"{}]*\}|\{\{[^"{}]*\}\})*"$`)
-
-	// quotedClosing matches the string literal "}}" next to an operator.
-	quotedClosing = regexp.MustCompile(`([=?:&|!({]\s*)"\}\}"|"\}\}"(\s*[=?:&|!)}])`)
-
-	// contextPath matches a context path, which is never a secret.
-	contextPath = regexp.MustCompile(`context\.[\pL\pN_.]+`)
-
-	// bracketedList matches an argument list or an array, whose commas do not end the expression.
-	bracketedList = regexp.MustCompile(`\([^()\[\]{}:]*\)|\[[^()\[\]{}:]*\]`)
-
-	// nextValue matches the signs that another value of a document has started.
-	nextValue = regexp.MustCompile(strings.Join([]string{
-		`[,}]|;\s*\S`,                       // a separator
-		`\n\s*[\w-]+(?::| =)\s`,             // a line with a key
-		`(?:^|[^\s=?:&|!(]")_*[^"_][^"]*"$`, // the end of the enclosing string
-		`[^\s"{](?s:.*)\{\{\s*(?:[^\s.]|$)`, // another expression, but not a Helm template
-	}, "|"))
-
-	// runawayString matches a string that starts in an expression and ends after it.
-	runawayString = regexp.MustCompile(`"[^"{]*\}\}[^"]`)
-)
-
-// safeLength returns how many bytes of a malformed expression may be shown, and reports whether
-// they end with closing braces.
-func (p *parser) safeLength() (length int, closed bool) {
-	// The consumed tokens belong to the expression. The exception is a final string, which a
-	// missing quote may have started.
-	parsed := p.previous.Start + len(safeTokenPrefix.FindString(p.source[p.previous.Start:]))
-	parsed = max(parsed, len(opening))
-
-	withStrings := quotedClosing.ReplaceAllString(p.source, `$1"__"$2`)
-	code := quotedText.ReplaceAllStringFunc(withStrings, func(s string) string {
-		if intendedString.MatchString(s) {
-			return mask(s)
+		if e.Err == nil {
+			continue
 		}
-		return s
-	})
 
-	rest, _, closed := strings.Cut(code[parsed:], closing)
-	end := parsed + len(rest)
+		// The "}}" may belong to an object around the expression, or to a template after it. If
+		// there is a spare one later on, that template is inside the expression instead.
+		endsOuter := openSoFar > 0 && openAtEnd > 0
+		hasSpare := openSoFar == 0 && openAtEnd <= -len(closing)
+		endsOther := hasStrayBraces(e.Source, hasSpare)
 
-	// With an odd number of quotes, the text between two of them may not be a string.
-	if strings.Count(withStrings[parsed:end], `"`)%2 == 1 {
-		code = withStrings
+		text := e.Source
+		if endsOuter || endsOther || !strings.HasSuffix(text, closing) {
+			text = e.Err.Excerpt.Text
+		}
+
+		e.showInError(cutRunawayString(text))
 	}
-
-	code = contextPath.ReplaceAllStringFunc(code[:end], mask)
-	for bracketedList.MatchString(code) {
-		code = bracketedList.ReplaceAllStringFunc(code, mask)
-	}
-
-	if !closed || nextValue.MatchString(code[parsed:]) {
-		return max(parsed, len(throughFirstPath.FindString(p.source))), false
-	}
-
-	return end + len(closing), true
 }
 
-func mask(s string) string { return strings.Repeat("_", len(s)) }
+// showInError makes a prefix of the source the excerpt of the syntax error. An error in the hidden
+// part is replaced, since it may quote that part.
+func (e Expression) showInError(text string) {
+	span := e.Err.Excerpt.Span
+	if span.End > len(text) {
+		span = value.SpanOf(text)
+		*e.Err = diag.Diagnostic{Message: msgRunsOn}
+	}
+
+	e.Err.Excerpt = diag.Excerpt{Text: text, Offset: e.Offset, Span: span}
+}
+
+// openBraces returns by how many the opening braces in text outnumber the closing ones.
+func openBraces(text string) int { return strings.Count(text, "{") - strings.Count(text, "}") }
+
+// bodyStart returns the offset after the opening braces of an expression, however many they are.
+func bodyStart(source string) int { return len(source) - len(strings.TrimLeft(source, "{"+whitespace)) }
+
+// hasStrayBraces reports whether the tokens inside an expression suggest that its "}}" is not its
+// own: one closes a brace or starts the next object of a document, or they leave two braces open,
+// besides those that a spare "}}" closes later on.
+func hasStrayBraces(source string, hasSpare bool) bool {
+	body := strings.TrimSuffix(source[bodyStart(source):], closing)
+	if !strings.ContainsAny(body, "{}") {
+		return false // without lexing what may be megabytes
+	}
+
+	open := 0
+	if hasSpare {
+		open -= len(closing)
+	}
+
+	afterComma := false
+
+	for t := range tokens(body, 0) {
+		text := t.Of(body)
+		afterComma = afterComma || text == ","
+		open += strings.Count(text[strings.LastIndexByte(text, '}')+1:], "{")
+
+		// The literal "}}" is the usual way to write these braces.
+		closes := text == "}" || text != `"}}"` && lengthThroughClosing(text) > 0
+		startsObject := afterComma && text == "{"
+
+		if closes || startsObject || open >= len(closing) {
+			return true
+		}
+	}
+
+	return false
+}
+
+// certainLength returns the length of the part of a malformed expression that certainly belongs to
+// it: the tokens that the parser accepted, or at least those up to the first path.
+func (p *parser) certainLength() int {
+	last, start := p.previous, bodyStart(p.source)
+
+	for t := range tokens(p.source[:min(len(p.source), max(start, maxLength))], start) {
+		if t.kind == tokenPath && t.End > last.End {
+			last = t
+		}
+
+		if t.kind == tokenPath || strings.ContainsAny(t.Of(p.source), "{}") {
+			break
+		}
+	}
+
+	switch last.kind {
+	case tokenString: // a missing quote may have extended it
+		return last.Start + lengthThroughClosing(last.Of(p.source))
+	case tokenPath: // it may have run into a URL
+		return last.End - len(strings.TrimLeftFunc(last.Of(p.source), isUsualInPath))
+	default:
+		return max(start, last.End)
+	}
+}
+
+func isUsualInPath(r rune) bool {
+	return unicode.IsLetter(r) || unicode.IsDigit(r) || r == '_' || r == '.'
+}
+
+// cutRunawayString cuts source after the first "}}" that is in the middle of a string and closes
+// nothing there. Such a string probably lacks its closing quote.
+func cutRunawayString(source string) string {
+	if !strings.Contains(strings.TrimSuffix(source, closing), closing) {
+		return source // without lexing it again
+	}
+
+	for t := range tokens(source, 0) {
+		end := t.Start + lengthThroughClosing(t.Of(source))
+		if t.Start < end && end < t.End-len(`"`) {
+			return source[:end]
+		}
+	}
+
+	return source
+}
+
+// lengthThroughClosing returns the length of a token up to the end of its first "}}", or 0 if it
+// has none or opens a brace before it.
+func lengthThroughClosing(text string) int {
+	before, _, found := strings.Cut(text, closing)
+	if !found || strings.Contains(before, "{") {
+		return 0
+	}
+
+	return len(before) + len(closing)
+}
 
 // SafeSource returns the part of the source that a diagnostic may show. It is shorter than the
 // source if the expression seems to run on into other data.
 func (e Expression) SafeSource() string {
-	text := e.Source
 	if e.Err != nil {
-		text = e.Err.Excerpt.Text
+		return e.Err.Excerpt.Text
 	}
 
-	if match := runawayString.FindStringIndex(text); match != nil {
-		return text[:match[1]-1]
-	}
-
-	return text
+	return cutRunawayString(e.Source)
 }
 
 // Excerpt returns the [Expression.SafeSource] with a span of the source marked. If the span is not

@@ -103,3 +103,25 @@ func checkSecretIsHidden(t rapid.TB, document string) {
 		}
 	}
 }
+
+func TestSafeSource(t *testing.T) {
+	const path = "{{context.resource.name"
+
+	tests := map[string]struct{ input, want string }{
+		"ordinary error":         {path + ` = "a"}}`, path + ` = "a"}}`},
+		"error in a document":    {`{a: {b: ` + path + ` = "a"}}, c: HUNTER2}}`, path + ` = "a"}}`},
+		"nested expression":      {path + " == {{x}} }} HUNTER2", path + " == {{x}}"},
+		"never closed":           {path + "/HUNTER2", path},
+		"closed by a template":   {"postgres://" + path + ":HUNTER2@{{ .Release.Name }}/db", path},
+		"closed by a later line": {path + "\nPASSWORD=HUNTER2\nHOST={{ .Values.host }}", path},
+		"closed by an object":    {"{db: {dsn: user=" + path + " password=HUNTER2}}", path},
+		"braces end a string":    {path + `" x}}" HUNTER2}}`, path},
+		"runaway string":         {path + ` == "a}} HUNTER2 "}}`, path + ` == "a}}`},
+	}
+
+	for name, test := range tests {
+		if got := paramresolver.Scan(test.input).Expressions[0].SafeSource(); got != test.want {
+			t.Errorf("%s: SafeSource() = %#q, want %#q", name, got, test.want)
+		}
+	}
+}

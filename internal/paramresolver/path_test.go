@@ -15,7 +15,8 @@ func TestInvalidPaths(t *testing.T) {
 		},
 		{
 			"{{context.resource.⟦size⟧}}",
-			`context.resource has no "size". It has name, id, type, properties and connections.`,
+			`context.resource has no "size". Radius defines only name, id, type, properties and connections. ` +
+				"A property belongs at context.resource.properties.size.",
 		},
 		{"{{context.resource.⟦propertis⟧.size}}", `context.resource has no "propertis". Did you mean "properties"?`},
 		{"{{context.⟦env⟧.name}}", `The context has no "env". Did you mean "environment"?`},

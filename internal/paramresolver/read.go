@@ -141,7 +141,7 @@ func canHaveKeys(v value.Value) bool {
 // missingField returns the error for a fixed field that the context lacks.
 func missingField(context value.Value, path *Path) *diag.Diagnostic {
 	problem := fmt.Sprintf("The context has no %s.", strings.TrimPrefix(path.Text, pathPrefix))
-	if f, ok := hintForRequired(context, path); ok {
+	if f, ok := newAdvisor(context).hintForRequired(path); ok {
 		return f.diagnostic(path, problem)
 	}
 

@@ -17,8 +17,8 @@ func TestMissingValues(t *testing.T) {
 		{
 			"{{⟦context.resource.properties.size⟧}}",
 			"context.resource.properties.size is not set, and a parameter cannot be null. " +
-				`Set it, or write a default: context.resource.properties.size == null ? "default" : ` +
-				"context.resource.properties.size.",
+				`Set it, or write context.resource.properties.size == null ? DEFAULT : ` +
+				"context.resource.properties.size with your value in place of DEFAULT.",
 		},
 		{
 			"{{context.resource.properties.config.tier == null ? ⟦null⟧ : 1}}",
@@ -32,8 +32,8 @@ func TestMissingValues(t *testing.T) {
 		{
 			"{{⟦context.resource.connections.db.id⟧}}",
 			"context.resource.connections.db.id is not set, and a parameter cannot be null. " +
-				`Set it, or write a default: context.resource.connections.db.id == null ? "default" : ` +
-				"context.resource.connections.db.id.",
+				`Set it, or write context.resource.connections.db.id == null ? DEFAULT : ` +
+				"context.resource.connections.db.id with your value in place of DEFAULT.",
 		},
 	})
 }

@@ -28,7 +28,9 @@ const (
 	msgWrongQuotes    = `Strings must use double quotes: "$1".`
 	msgOddQuotes      = "A double quote is missing, or there is one too many. " +
 		"A string has one at each end, and none inside."
-	msgRunsOn = `A double quote or "}}" is missing after this, or what follows cannot be in an expression.`
+	msgDefault = "For a default, write x == null ? DEFAULT : x with your value in place of DEFAULT."
+	msgOr      = `For "or" between conditions, write ||. ` + msgDefault
+	msgRunsOn  = `A double quote or "}}" is missing after this, or what follows cannot be in an expression.`
 )
 
 // A hint is the message for invalid input that starts with a pattern.
@@ -58,12 +60,13 @@ var operatorHints = slices.Concat(commonHints, []hint{
 	newHint(`!==`, `There is no "!==" operator. Write !=.`),
 	newHint(`=~`, `There is no "=~" operator. Write ==, which is case-sensitive.`),
 	newHint(`=>?`, `To compare, write ==.`),
-	newHint(`\?\?|\?:`, `There is no "$0" operator. For a default, write x == null ? "default" : x.`),
+	newHint(`\?\?|\?:`, `There is no "$0" operator. `+msgDefault),
 	newHint(`\?\.`, msgSafeNavigation),
 	newHint(`<>`, `There is no "<>" operator. Write !=.`),
 	newHint(`[<>]=?`, `There is no "$0" operator. Values can only be compared with == and !=.`),
 	newHint(`&`, `For "and", write &&.`),
-	newHint(`\|`, `For "or", write ||. There are no pipes or filters.`),
+	newHint(`\|\s*default\b`, "There are no pipes or filters. "+msgDefault),
+	newHint(`\|`, "There are no pipes or filters. "+msgOr),
 	newHint(`\+\s*[\d(]`, msgArithmetic),
 	newHint(`\+`, "Expressions cannot join strings. Write the text around them: a-{{...}}-{{...}}."),
 	newHint(`-$`, msgDashes),
@@ -72,7 +75,7 @@ var operatorHints = slices.Concat(commonHints, []hint{
 		"the items of a list cannot be read."),
 	newHint(`in\b`, `To compare with several values, write x == "a" || x == "b".`),
 	newHint(`(?i:and)\b`, `For "and", write &&.`),
-	newHint(`(?i:or)\b`, `For "or", write ||.`),
+	newHint(`(?i:or)\b`, msgOr),
 	newHint(`(?i:eq|is)\b`, `To compare, write ==.`),
 	newHint(`(?i:ne|not)\b`, `To compare, write !=.`),
 	newHint(`(?i:if|then|else|elseif|elsif|elif|unless|end)\b`, msgConditional),
@@ -90,6 +93,7 @@ var operandHints = slices.Concat(commonHints, []hint{
 	newHint(`(?i:if|else|unless|switch|case)\s`, msgConditional),
 	newHint(`(?:range|with|define|template|include|block|end|tpl)\b`, msgHelm),
 	newHint(`\$?\.[A-Z]`, msgHelm),
+	newHint(`(?:default|coalesce)\s*(?:[("\d]|context\.)`, "Expressions cannot call functions. "+msgDefault),
 	newHint(`(?i:nil|none|undefined)\b`, "Write null."),
 	newHint(`(?i:true|false|null)\b`, "Write this word in lower case."),
 	newHint(`\$\{?`, `A path begins with "context.", without a dollar sign.`),
@@ -125,22 +129,9 @@ func (p *parser) fail(span value.Span, message string) {
 	p.failWith(span, &diag.Diagnostic{Message: message})
 }
 
-// failWith aborts parsing with err, and adds the excerpt.
+// failWith aborts parsing with err, which is about the given span.
 func (p *parser) failWith(span value.Span, err *diag.Diagnostic) {
-	length, closed := p.safeLength()
-	text := p.source[:length]
-
-	// An error in the hidden part must be replaced, since it may quote that part.
-	if span.End > length {
-		span = value.SpanOf(text)
-
-		err = &diag.Diagnostic{Message: msgRunsOn}
-		if closed {
-			err = &diag.Diagnostic{Message: msgOddQuotes}
-		}
-	}
-
-	err.Excerpt = diag.Excerpt{Text: text, Span: span}
+	err.Excerpt = diag.Excerpt{Text: p.source[:p.certainLength()], Span: span}
 	panic(bailout{err})
 }
 

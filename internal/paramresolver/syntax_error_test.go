@@ -7,6 +7,11 @@ import (
 	"testing"
 )
 
+const (
+	defaultHint = "For a default, write x == null ? DEFAULT : x with your value in place of DEFAULT."
+	orHint      = `For "or" between conditions, write ||. ` + defaultHint
+)
+
 func TestInvalidOperators(t *testing.T) {
 	runErrorTests(t, []errorTest{
 		{`{{context.resource.properties.size ⟦=⟧ "S"}}`, "To compare, write ==."},
@@ -23,14 +28,15 @@ func TestInvalidOperators(t *testing.T) {
 		},
 		{`{{context.resource.properties.size == "S" ⟦&⟧ context.resource.properties.ha}}`, `For "and", write &&.`},
 		{`{{context.resource.properties.size == "S" ⟦and⟧ context.resource.properties.ha}}`, `For "and", write &&.`},
-		{`{{context.resource.properties.name ⟦|⟧ default "x"}}`, `For "or", write ||. There are no pipes or filters.`},
+		{`{{context.resource.properties.name ⟦| default⟧ "x"}}`, "There are no pipes or filters. " + defaultHint},
+		{`{{⟦default "⟧x" context.resource.name}}`, "Expressions cannot call functions. " + defaultHint},
 		{
 			`{{context.resource.properties.size ⟦??⟧ "S"}}`,
-			`There is no "??" operator. For a default, write x == null ? "default" : x.`,
+			`There is no "??" operator. ` + defaultHint,
 		},
 		{
 			`{{context.resource.properties.size ⟦?:⟧ "S"}}`,
-			`There is no "?:" operator. For a default, write x == null ? "default" : x.`,
+			`There is no "?:" operator. ` + defaultHint,
 		},
 		{
 			"{{context.resource.properties.config⟦.⟧?tier}}",
@@ -61,7 +67,7 @@ func TestInvalidOperators(t *testing.T) {
 			`{{"small" ⟦if⟧ context.resource.properties.size == "S"}}`,
 			"To choose a value, write condition ? value : other value.",
 		},
-		{`{{context.resource.properties.size == "S" ⟦or⟧ context.resource.properties.ha}}`, `For "or", write ||.`},
+		{`{{context.resource.properties.size == "S" ⟦or⟧ context.resource.properties.ha}}`, orHint},
 		{`{{context.resource.properties.size ⟦is⟧ "S"}}`, "To compare, write ==."},
 		{`{{context.resource.properties.size ⟦not⟧ "S"}}`, "To compare, write !=."},
 		{
@@ -218,20 +224,20 @@ func TestMissingDelimiters(t *testing.T) {
 			`A double quote or "}}" is missing after this, or what follows cannot be in an expression.`,
 		},
 		{
-			`⟦{{context.resource.properties.size == "S" ? "small" :⟧ large"}}`,
-			`A double quote or "}}" is missing after this, or what follows cannot be in an expression.`,
+			`{{context.resource.properties.size == "S" ? "small" : ⟦large"⟧}}`,
+			"A double quote is missing before this string.",
 		},
 		{
-			`⟦{{context.resource.properties.size == ⟧"S", "small", "large"}}`,
-			`A double quote or "}}" is missing after this, or what follows cannot be in an expression.`,
+			`{{context.resource.properties.size == "S"⟦,⟧ "small", "large"}}`,
+			"Expressions cannot call functions. Do this in the module, which receives the result.",
 		},
 		{
 			`{{⟦concat(⟧"a", context.resource.properties.size)}}`,
 			"Expressions cannot call functions. Do this in the module, which receives the result.",
 		},
 		{
-			`⟦{{context.resource.properties.size⟧ | replace: "a", "b"}}`,
-			`A double quote or "}}" is missing after this, or what follows cannot be in an expression.`,
+			`{{context.resource.properties.size ⟦|⟧ replace: "a", "b"}}`,
+			"There are no pipes or filters. " + orHint,
 		},
 		{
 			`{{context.resource.properties.size == "S" ? ⟦"small : "large⟧"}}`,

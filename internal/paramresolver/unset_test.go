@@ -67,8 +67,8 @@ func TestAdviceFromContext(t *testing.T) {
 			`{"resource": {"name": "db"}}`,
 			"{{context.resource.properties.name}}",
 			"context.resource.properties.name is not set, and a parameter cannot be null. " +
-				`Set it, or write a default: context.resource.properties.name == null ? "default" : ` +
-				"context.resource.properties.name.",
+				`Set it, or write context.resource.properties.name == null ? DEFAULT : ` +
+				"context.resource.properties.name with your value in place of DEFAULT.",
 		},
 		{
 			"a list for a string",
@@ -155,4 +155,26 @@ func checkDiagnostics(t *testing.T, context value.Value, input, want string) {
 	if diff := cmp.Diff(want, fixture.Lines(diags...)); diff != "" {
 		t.Errorf("diagnostics differ (-want +got):\n%s", diff)
 	}
+}
+
+func TestMisspelledApplication(t *testing.T) {
+	const input = "{{context.application.name}}-web"
+
+	for _, key := range []string{"aplication", "Application", "applications", "app"} {
+		checkDiagnostics(t, value.Map{key: value.Map{"name": value.String("shop")}}, input, fmt.Sprintf(
+			"warning: context.application.name is not set. The context has %q: rename it to \"application\".\n", key))
+	}
+
+	checkDiagnostics(t, value.Map{"resource": value.Map{}}, input, "")
+}
+
+func TestMisspelledPathAmongManyProperties(t *testing.T) {
+	properties := value.Map{"high_availability": value.Bool(true)}
+	for i := range 1000 {
+		properties[fmt.Sprint("property", i)] = value.Bool(true)
+	}
+
+	checkDiagnostics(t, value.Map{"resource": value.Map{"properties": properties}},
+		"{{context.resource.properties.property1000 || context.resource.properties.highAvailability}}",
+		"warning: context.resource.properties.highAvailability is not set. Did you mean \"high_availability\"?\n")
 }

@@ -10,7 +10,7 @@ import (
 )
 
 func TestAccCheckFunction(t *testing.T) {
-	runSteps(t, outputStep(`
+	runSteps(t, providerFunctions, outputStep(`
 locals {
   findings = provider::paramresolver::check({ "pack.bicep" = local.pack, "types.yaml" = local.manifest })
 }
@@ -18,6 +18,13 @@ locals {
 output "result" {
   value = one([for finding in local.findings : finding.rule if finding.severity == "error"])
 }`, knownvalue.StringExact("no-such-property")))
+}
+
+func TestAccCheckFunctionError(t *testing.T) {
+	runSteps(t, providerFunctions, errorStep(`
+output "result" {
+  value = provider::paramresolver::check(local.pack, { enviroment = "dev" })
+}`, `options cannot have "enviroment".`))
 }
 
 func TestCheckFunction(t *testing.T) { runFixtures(t, "check") }

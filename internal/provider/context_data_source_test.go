@@ -4,14 +4,18 @@
 package provider_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
+	"github.com/hashicorp/terraform-plugin-testing/helper/resource"
 	"github.com/hashicorp/terraform-plugin-testing/knownvalue"
+	"github.com/hashicorp/terraform-plugin-testing/statecheck"
+	"github.com/hashicorp/terraform-plugin-testing/tfjsonpath"
 )
 
 func TestAccContextDataSource(t *testing.T) {
-	runSteps(t, outputStep(`
+	runSteps(t, dataSources, outputStep(`
 data "paramresolver_context" "db" {
   resource_id    = local.database_id
   environment_id = local.environment_id
@@ -21,6 +25,54 @@ output "result" {
   value     = data.paramresolver_context.db.context.resource.name
   sensitive = true
 }`, knownvalue.StringExact("orders-db")))
+}
+
+func TestAccContextDataSourceAllAttributes(t *testing.T) {
+	const address = "data.paramresolver_context.db"
+
+	config := fmt.Sprintf(`
+data "paramresolver_context" "db" {
+  resource_id          = local.database_id
+  environment_id       = local.environment_id
+  application_id       = %q
+  azure_scope          = %q
+  aws_scope            = "/planes/aws/aws/accounts/123456789012/regions/us-west-2"
+  kubernetes_namespace = "prod"
+  properties           = { password = "hunter2" }
+  connections          = { cache = { id = %q } }
+  resource_types       = { "types.yaml" = local.manifest }
+}`, applicationID, azureScope, cacheID)
+
+	expect := func(field, want string) statecheck.StateCheck {
+		path := tfjsonpath.New("context")
+		for key := range strings.SplitSeq(field, ".") {
+			path = path.AtMapKey(key)
+		}
+
+		return statecheck.ExpectKnownValue(address, path, knownvalue.StringExact(want))
+	}
+
+	secrets := knownvalue.SetExact([]knownvalue.Check{knownvalue.StringExact("context.resource.properties.password")})
+
+	runSteps(t, sensitiveAttributes,
+		errorStep(strings.Replace(config, azureScope, "shop", 1), "Invalid azure_scope"),
+		resource.TestStep{
+			Config:           locals + config,
+			ConfigPlanChecks: planChecks(),
+			ConfigStateChecks: []statecheck.StateCheck{
+				expect("environment.name", "production"),
+				expect("application.name", "shop"),
+				expect("azure.resourceGroup.name", "shop"),
+				expect("aws.region", "us-west-2"),
+				expect("runtime.kubernetes.namespace", "prod"),
+				expect("resource.properties.password", "hunter2"),
+				expect("resource.properties.size", "S"),
+				expect("resource.connections.cache.name", "cache"),
+				statecheck.ExpectKnownValue(address, tfjsonpath.New("sensitive_paths"), secrets),
+				statecheck.ExpectSensitiveValue(address, tfjsonpath.New("context")),
+			},
+		},
+	)
 }
 
 func TestContextDataSourceMatchesFunction(t *testing.T) {

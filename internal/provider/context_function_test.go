@@ -11,7 +11,7 @@ import (
 )
 
 func TestAccContextFunction(t *testing.T) {
-	runSteps(t, outputStep(`
+	runSteps(t, providerFunctions, outputStep(`
 output "result" {
   value = provider::paramresolver::context({
     resource_id    = local.database_id
@@ -20,10 +20,17 @@ output "result" {
 }`, knownvalue.StringExact("orders-db")))
 }
 
+func TestAccContextFunctionError(t *testing.T) {
+	runSteps(t, providerFunctions, errorStep(`
+output "result" {
+  value = provider::paramresolver::context({ resource_id = local.database_id })
+}`, `environment_id is missing.`))
+}
+
 // A value that is unknown in the plan may turn out to be null. The result must be consistent with
 // the plan.
 func TestAccContextFunctionWithUnknowns(t *testing.T) {
-	runSteps(t, outputStep(`
+	runSteps(t, providerFunctions, outputStep(`
 resource "terraform_data" "size" {
   input = "S"
 }

@@ -18,5 +18,8 @@ const (
 	anyParametersDescription = "Any value, usually an object of parameters by name. " +
 		"Expressions are recognized in all strings, but not in keys."
 
+	strictDescription = "Whether to turn warnings into errors, such as the one for a misspelled property in a " +
+		"condition. Defaults to `false`."
+
 	resolvedDescription = "The parameters, with each expression replaced by its result."
 )

@@ -4,6 +4,7 @@
 package provider
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -36,25 +37,30 @@ func pathErrorf(at *value.Path, format string, args ...any) *diag.Diagnostic {
 	return d
 }
 
-// attributeDiagnostics converts the diagnostics of a data source or an ephemeral resource.
+// attributeDiagnostics converts the diagnostics of a data source or an ephemeral resource. Errors
+// come first, so that warnings cannot push them over the limit.
 func attributeDiagnostics(diags diag.Diagnostics) tfdiag.Diagnostics {
 	var converted tfdiag.Diagnostics
 
-	for i, d := range diags {
-		if i == maxDiagnostics {
-			converted.AddAttributeError(attributePath(d.Path), "Too many problems",
-				fmt.Sprintf("%d more are not shown. Fix the ones above first.", len(diags)-i))
+	add := func(d *diag.Diagnostic, title, detail string) {
+		if d.Severity == diag.Error {
+			converted.AddAttributeError(attributePath(d.Path), title, detail)
+		} else {
+			converted.AddAttributeWarning(attributePath(d.Path), title, detail)
+		}
+	}
 
+	sorted := slices.SortedStableFunc(slices.Values(diags), func(a, b *diag.Diagnostic) int {
+		return cmp.Compare(a.Severity, b.Severity)
+	})
+
+	for i, d := range sorted {
+		if i == maxDiagnostics {
+			add(d, "Too many problems", fmt.Sprintf("%d more are not shown. Fix the others first.", len(sorted)-i))
 			break
 		}
 
-		detail := d.Excerpt.String() + d.Text()
-
-		if d.Severity == diag.Error {
-			converted.AddAttributeError(attributePath(d.Path), summary(d), detail)
-		} else {
-			converted.AddAttributeWarning(attributePath(d.Path), summary(d), detail)
-		}
+		add(d, summary(d), d.Excerpt.String()+d.Text())
 	}
 
 	return converted

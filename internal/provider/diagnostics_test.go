@@ -15,10 +15,25 @@ func TestDiagnosticsAreLimited(t *testing.T) {
 		"parameters": object{"a": slices.Repeat(tuple{"{{context.resource.nam}}"}, 102)},
 	})
 
-	const want = "ERROR: Too many problems\n2 more are not shown. Fix the ones above first."
+	const want = "ERROR: Too many problems\n2 more are not shown. Fix the others first."
 	if got := formatDiagnostics(diags); !strings.HasSuffix(got, want) {
 		t.Errorf("got\n%s\nwant the suffix\n%s", got, want)
 	}
+}
+
+func TestWarningsOverTheLimit(t *testing.T) {
+	parameters := object{"a": slices.Repeat(tuple{"{{context.resource.properties.sise == null}}"}, 101)}
+	arguments := object{"context": contextWith(object{"size": "S"}), "parameters": parameters}
+
+	_, diags := read(t, "paramresolver_parameters", arguments)
+	checkEqual(t, formatDiagnostics(diags[100:]),
+		"WARNING: Too many problems\n1 more are not shown. Fix the others first.")
+
+	// They do not hide the error of a later parameter, which both validation and the read report.
+	parameters["z"] = "{{context.resource.nam}}"
+
+	_, diags = read(t, "paramresolver_parameters", arguments)
+	checkEqual(t, diags[1].Summary, "Cannot resolve parameter z")
 }
 
 // The CLI embeds a function error in a sentence, and appends a period.

@@ -10,8 +10,15 @@ import (
 )
 
 func TestAccMatrixFunction(t *testing.T) {
-	runSteps(t, outputStep(`
+	runSteps(t, providerFunctions, outputStep(`
 output "result" {
   value = keys(provider::paramresolver::matrix([local.pack, local.manifest])["Radius.Data/postgreSqlDatabases"])
 }`, knownvalue.ListExact([]knownvalue.Check{knownvalue.StringExact("sise = null")})))
+}
+
+func TestAccMatrixFunctionError(t *testing.T) {
+	runSteps(t, providerFunctions, errorStep(`
+output "result" {
+  value = provider::paramresolver::matrix(local.pack, { enviroment = "dev" })
+}`, `options cannot have "enviroment".`))
 }

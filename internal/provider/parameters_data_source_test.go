@@ -5,12 +5,16 @@ package provider_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/hashicorp/terraform-plugin-testing/helper/resource"
 	"github.com/hashicorp/terraform-plugin-testing/knownvalue"
+	"github.com/hashicorp/terraform-plugin-testing/plancheck"
+	"github.com/hashicorp/terraform-plugin-testing/statecheck"
+	"github.com/hashicorp/terraform-plugin-testing/tfjsonpath"
 )
 
 func TestAccParametersDataSource(t *testing.T) {
@@ -37,13 +41,98 @@ output "result" {
 	// The CLI shows the line of the parameter.
 	wantError := regexp.MustCompile(`(?s)Cannot resolve parameter sku.*sku  = "\{\{.*\^\n.*To compare, write ==\.`)
 
-	runSteps(t,
+	runSteps(t, dataSources,
 		resource.TestStep{Config: locals + strings.Replace(config, "==", "=", 1), ExpectError: wantError},
 		outputStep(config, knownvalue.ObjectExact(map[string]knownvalue.Check{
 			"name": knownvalue.StringExact("psql-orders-db"),
 			"port": knownvalue.Int64Exact(5432),
 			"sku":  knownvalue.StringExact("small"),
 		})),
+	)
+}
+
+const parametersAddress = "data.paramresolver_parameters.db"
+
+func TestAccParametersDataSourceSecrets(t *testing.T) {
+	const config = `
+data "paramresolver_parameters" "db" {
+  context = { resource = { properties = { zones = [1], public = true, auth = { password = "hunter2" } } } }
+  parameters = {
+    zones  = "{{context.resource.properties.zones}}"
+    public = "{{context.resource.properties.public}}"
+    login  = "{{context.resource.properties.auth.password}}"
+    apiKey = "hunter3"
+  }
+
+  sensitive_paths      = ["context.resource.properties.%s"]
+  sensitive_parameters = [%q]
+  strict               = true
+}`
+
+	plain := knownvalue.ObjectExact(checks{
+		"zones":  knownvalue.ListExact([]knownvalue.Check{knownvalue.Int64Exact(1)}),
+		"public": knownvalue.Bool(true),
+	})
+	sensitive := knownvalue.ObjectExact(checks{
+		"login":  knownvalue.StringExact("hunter2"),
+		"apiKey": knownvalue.StringExact("hunter3"),
+	})
+
+	runSteps(t, sensitiveAttributes,
+		errorStep(fmt.Sprintf(config, "auht.password", "apiKey"), "Invalid sensitive_paths"),
+		errorStep(fmt.Sprintf(config, "auth.password", "api_key"), "Invalid sensitive_parameters"),
+		errorStep(fmt.Sprintf(config, "auth.password", "optional"), "apiKey looks like a secret"),
+		resource.TestStep{
+			Config:           fmt.Sprintf(config, "auth.password", "apiKey"),
+			ConfigPlanChecks: planChecks(),
+			ConfigStateChecks: []statecheck.StateCheck{
+				statecheck.ExpectKnownValue(parametersAddress, tfjsonpath.New("resolved"), plain),
+				statecheck.ExpectKnownValue(parametersAddress, tfjsonpath.New("sensitive_resolved"), sensitive),
+				statecheck.ExpectSensitiveValue(parametersAddress, tfjsonpath.New("sensitive_resolved")),
+				statecheck.ExpectSensitiveValue(parametersAddress, tfjsonpath.New("context")),
+			},
+		},
+	)
+}
+
+func TestAccParametersDataSourceStrict(t *testing.T) {
+	const config = `
+data "paramresolver_parameters" "db" {
+  context    = { resource = { properties = { public = true } } }
+  parameters = { n = "{{context.resource.properties.pubilc ? 1 : 2}}" }
+  strict     = %t
+}
+
+output "result" {
+  value = data.paramresolver_parameters.db.resolved.n
+}`
+
+	runSteps(t, dataSources,
+		errorStep(fmt.Sprintf(config, true), `Did you mean "public"?`),
+		outputStep(fmt.Sprintf(config, false), knownvalue.Int64Exact(2)),
+	)
+}
+
+// The read waits until apply, but the plan still rejects the known elements of sensitive_paths.
+func TestAccParametersDataSourceUnknown(t *testing.T) {
+	const config = upstream + `
+data "paramresolver_parameters" "db" {
+  context         = { resource = { properties = { host = terraform_data.host.output } } }
+  parameters      = { host = "{{context.resource.properties.host}}" }
+  sensitive_paths = [%s]
+}
+
+output "result" {
+  value = data.paramresolver_parameters.db.resolved.host
+}`
+
+	apply := outputStep(fmt.Sprintf(config, ""), knownvalue.StringExact("db.example.com"))
+	apply.ConfigPlanChecks = planChecks(plancheck.ExpectUnknownValue(parametersAddress, tfjsonpath.New("resolved")))
+
+	runSteps(t, terraformData,
+		errorStep(fmt.Sprintf(config, `terraform_data.host.id, "resource.properties.token"`), "A path begins with"),
+		errorStep(fmt.Sprintf(config, `"context.resource.properties.hots"`), "protects nothing"),
+		apply,
 	)
 }
 

@@ -15,7 +15,7 @@ import (
 func TestAccParametersEphemeralResource(t *testing.T) {
 	login := tfjsonpath.New("data").AtMapKey("login")
 
-	runSteps(t, resource.TestStep{
+	runSteps(t, ephemeralResources, resource.TestStep{
 		Config: `
 ephemeral "paramresolver_parameters" "db" {
   context    = { resource = { properties = { password = "hunter2" } } }
@@ -31,4 +31,13 @@ resource "echo" "db" {}`,
 			statecheck.ExpectKnownValue("echo.db", login, knownvalue.StringExact("hunter2")),
 		},
 	})
+}
+
+func TestAccParametersEphemeralResourceStrict(t *testing.T) {
+	runSteps(t, ephemeralResources, errorStep(`
+ephemeral "paramresolver_parameters" "db" {
+  context    = { resource = { properties = { public = true } } }
+  parameters = { n = "{{context.resource.properties.pubilc ? 1 : 2}}" }
+  strict     = true
+}`, `Did you mean "public"?`))
 }

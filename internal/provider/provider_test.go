@@ -6,20 +6,23 @@ package provider_test
 import (
 	"fmt"
 	"os"
+	"regexp"
+	"strings"
 	"testing"
 
+	"github.com/hashicorp/go-version"
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 	"github.com/hashicorp/terraform-plugin-testing/echoprovider"
 	"github.com/hashicorp/terraform-plugin-testing/helper/resource"
 	"github.com/hashicorp/terraform-plugin-testing/knownvalue"
+	"github.com/hashicorp/terraform-plugin-testing/plancheck"
 	"github.com/hashicorp/terraform-plugin-testing/statecheck"
+	"github.com/hashicorp/terraform-plugin-testing/tfversion"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/acctest"
 )
 
-// This file has the inputs that tests share, and the helpers of acceptance tests. For old CLIs,
-// .github/workflows/test.yml selects the acceptance tests whose names end in DataSource or
-// Function.
+// This file has the inputs that tests share, and the helpers of acceptance tests.
 
 const (
 	group         = "/planes/radius/local/resourceGroups/shop/providers/"
@@ -67,19 +70,34 @@ locals {
 }
 `, databaseID, environmentID, manifest, pack)
 
-// runSteps runs an acceptance test with a real CLI.
-func runSteps(t *testing.T, steps ...resource.TestStep) {
+// A feature is a capability of the CLI, given as the first version of each that has it.
+type feature struct{ terraform, openTofu *version.Version }
+
+var (
+	dataSources         = feature{tfversion.Version1_0_0, tfversion.Version1_6_0}
+	terraformData       = feature{tfversion.Version1_4_0, tfversion.Version1_6_0}
+	sensitiveAttributes = feature{tfversion.Version1_4_6, tfversion.Version1_6_0} // marked in the JSON state
+	providerFunctions   = feature{tfversion.Version1_8_0, tfversion.Version1_7_0}
+	ephemeralResources  = feature{tfversion.Version1_10_0, tfversion.Version1_11_0}
+)
+
+// runSteps runs an acceptance test with a real CLI, or skips it if the CLI lacks a feature.
+func runSteps(t *testing.T, required feature, steps ...resource.TestStep) {
 	t.Helper()
 
 	terraform := acctest.FindCLI(t)
 	t.Setenv("TF_ACC_TERRAFORM_PATH", terraform.Path)
 	t.Setenv("TF_CLI_CONFIG_FILE", os.DevNull) // ignore the user's configuration
 
+	minimum := required.terraform
 	if terraform.IsOpenTofu {
+		minimum = required.openTofu
+
 		t.Setenv("TF_ACC_PROVIDER_HOST", "registry.opentofu.org")
 	}
 
 	resource.UnitTest(t, resource.TestCase{
+		TerraformVersionChecks: []tfversion.TerraformVersionCheck{tfversion.SkipBelow(minimum)},
 		ProtoV6ProviderFactories: map[string]func() (tfprotov6.ProviderServer, error){
 			"paramresolver": func() (tfprotov6.ProviderServer, error) { return newServer(), nil },
 			"echo":          echoprovider.NewProviderServer(),
@@ -93,6 +111,35 @@ func runSteps(t *testing.T, steps ...resource.TestStep) {
 func outputStep(config string, want knownvalue.Check) resource.TestStep {
 	return resource.TestStep{
 		Config:            locals + config,
+		ConfigPlanChecks:  planChecks(),
 		ConfigStateChecks: []statecheck.StateCheck{statecheck.ExpectKnownOutputValue("result", want)},
 	}
 }
+
+// errorStep returns a step in which the plan of a configuration with [locals] fails with a message,
+// wherever the CLI wraps its lines.
+func errorStep(config, message string) resource.TestStep {
+	return resource.TestStep{
+		Config:      locals + config,
+		PlanOnly:    true,
+		ExpectError: regexp.MustCompile(strings.ReplaceAll(regexp.QuoteMeta(message), " ", `\s+`)),
+	}
+}
+
+// planChecks runs checks on the first plan of a step, and expects the second plan to be empty.
+func planChecks(first ...plancheck.PlanCheck) resource.ConfigPlanChecks {
+	return resource.ConfigPlanChecks{
+		PreApply:             first,
+		PostApplyPostRefresh: []plancheck.PlanCheck{plancheck.ExpectEmptyPlan()},
+	}
+}
+
+// checks are the checks for the attributes of an object.
+type checks = map[string]knownvalue.Check
+
+// upstream is a resource whose output is unknown in the first plan.
+const upstream = `
+resource "terraform_data" "host" {
+  input = "db.example.com"
+}
+`

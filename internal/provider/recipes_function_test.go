@@ -10,10 +10,17 @@ import (
 )
 
 func TestAccRecipesFunction(t *testing.T) {
-	runSteps(t, outputStep(`
+	runSteps(t, providerFunctions, outputStep(`
 output "result" {
   value = provider::paramresolver::recipes(local.pack)["Radius.Data/postgreSqlDatabases"].source
 }`, knownvalue.StringExact("ghcr.io/acme/postgres")))
+}
+
+func TestAccRecipesFunctionError(t *testing.T) {
+	runSteps(t, providerFunctions, errorStep(`
+output "result" {
+  value = provider::paramresolver::recipes(local.pack, { enviroment = "dev" })
+}`, `options cannot have "enviroment".`))
 }
 
 func TestRecipesFunction(t *testing.T) { runFixtures(t, "recipes") }

@@ -10,10 +10,17 @@ import (
 )
 
 func TestAccReferencesFunction(t *testing.T) {
-	runSteps(t, outputStep(`
+	runSteps(t, providerFunctions, outputStep(`
 output "result" {
   value = provider::paramresolver::references(provider::paramresolver::recipes(local.pack))
 }`, knownvalue.ListExact([]knownvalue.Check{knownvalue.StringExact("context.resource.properties.sise")})))
+}
+
+func TestAccReferencesFunctionError(t *testing.T) {
+	runSteps(t, providerFunctions, errorStep(`
+output "result" {
+  value = provider::paramresolver::references("{{context.resource.name")
+}`, `This expression is never closed.`))
 }
 
 func TestReferencesFunctionWithoutExpressions(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 )
 
 func TestAccRenderFunction(t *testing.T) {
-	runSteps(t, outputStep(`
+	runSteps(t, providerFunctions, outputStep(`
 locals {
   app = <<-END
     resource dev 'Radius.Core/environments@2025-08-01-preview' = {
@@ -32,6 +32,13 @@ locals {
 output "result" {
   value = provider::paramresolver::render(local.files).db.parameters.sku
 }`, knownvalue.Int64Exact(1)))
+}
+
+func TestAccRenderFunctionError(t *testing.T) {
+	runSteps(t, providerFunctions, errorStep(`
+output "result" {
+  value = provider::paramresolver::render(local.pack, { enviroment = "dev" })
+}`, `options cannot have "enviroment".`))
 }
 
 func TestRenderFunction(t *testing.T) { runFixtures(t, "render") }

@@ -4,14 +4,17 @@
 package provider_test
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/hashicorp/terraform-plugin-testing/knownvalue"
+	"github.com/hashicorp/terraform-plugin-testing/plancheck"
+	"github.com/hashicorp/terraform-plugin-testing/tfjsonpath"
 )
 
 // A map stays a map, and a number equals Terraform's own.
 func TestAccResolveFunction(t *testing.T) {
-	runSteps(t, outputStep(`
+	runSteps(t, providerFunctions, outputStep(`
 locals {
   context = { resource = { name = "db", properties = { n = 0.1 } } }
 }
@@ -22,6 +25,40 @@ output "result" {
     provider::paramresolver::resolve(local.context, "{{context.resource.properties.n}}") == 0.1,
   ]
 }`, knownvalue.ListExact([]knownvalue.Check{knownvalue.Bool(true), knownvalue.Bool(true)})))
+}
+
+func TestAccResolveFunctionStrict(t *testing.T) {
+	const config = `
+output "result" {
+  value = provider::paramresolver::resolve({}, "{{resource.name}}", { %s })
+}`
+
+	runSteps(t, providerFunctions,
+		errorStep(fmt.Sprintf(config, "strict = true"), "This text is not evaluated."),
+		errorStep(fmt.Sprintf(config, "strict = 1"), "options.strict must be a bool, not a number."),
+		errorStep(fmt.Sprintf(config, "stirct = true"), `options cannot have "stirct".`),
+		outputStep(fmt.Sprintf(config, "strict = false"), knownvalue.StringExact("{{resource.name}}")),
+	)
+}
+
+func TestAccResolveFunctionUnknown(t *testing.T) {
+	name, host := knownvalue.StringExact("db"), knownvalue.StringExact("db.example.com")
+
+	step := outputStep(upstream+`
+output "result" {
+  value = provider::paramresolver::resolve(
+    { resource = { name = "db", properties = { host = terraform_data.host.output } } },
+    { name = "{{context.resource.name}}", host = "{{context.resource.properties.host}}" },
+    { strict = true },
+  )
+}`, knownvalue.ObjectExact(checks{"name": name, "host": host}))
+
+	step.ConfigPlanChecks = planChecks(
+		plancheck.ExpectKnownOutputValueAtPath("result", tfjsonpath.New("name"), name),
+		plancheck.ExpectUnknownOutputValueAtPath("result", tfjsonpath.New("host")),
+	)
+
+	runSteps(t, providerFunctions, step)
 }
 
 func TestResolveFunctionRejectsStringAsContext(t *testing.T) {

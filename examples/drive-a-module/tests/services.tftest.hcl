@@ -1,13 +1,24 @@
-run "a_small_service" {
-  command = plan
-
+run "create" {
   assert {
     condition     = output.services.worker.replicas == 1
     error_message = "One replica is enough for a small service."
   }
 
   assert {
-    condition     = output.services.worker.databaseHost == "localhost"
-    error_message = "A service without a connection has its database beside it."
+    condition     = output.services.worker.port == 8080
+    error_message = "A service without a port gets the default."
+  }
+}
+
+run "move_the_database" {
+  command = plan
+
+  variables {
+    database_host = "orders-2.example.com"
+  }
+
+  assert {
+    condition     = output.services.web.name == "shop-web"
+    error_message = "The name must be known in the plan, or a new host replaces the service."
   }
 }

@@ -9,31 +9,67 @@ terraform {
 
 variable "services" {
   type = map(object({
-    size     = string
-    public   = optional(bool, false)
-    zones    = optional(list(string), ["1"])
-    database = optional(object({ name = string, properties = object({ host = string }) }))
+    size = string
+    port = optional(number)
   }))
+}
+
+variable "database_host" {
+  type = string
+}
+
+variable "database_password" {
+  type      = string
+  sensitive = true
 }
 
 variable "parameters" {
   type = any
 }
 
-data "paramresolver_parameters" "service" {
-  for_each = var.services
+variable "secret_parameters" {
+  description = "The parameters that may read the password."
+  type        = any
+}
 
-  context = {
-    resource = {
-      name        = each.key
-      properties  = each.value
-      connections = { database = each.value.database }
-    }
+locals {
+  resolved = {
+    for name, service in var.services : name => provider::paramresolver::resolve({
+      resource = {
+        name        = name
+        properties  = service
+        connections = { database = { properties = { host = var.database_host } } }
+      }
+    }, var.parameters, { strict = true })
   }
 
-  parameters = var.parameters
+  # One sensitive argument makes the whole result sensitive, so secrets get a call of their own.
+  secrets = {
+    for name, service in var.services : name => provider::paramresolver::resolve({
+      resource = {
+        name        = name
+        properties  = service
+        connections = { database = { properties = { host = var.database_host, password = var.database_password } } }
+      }
+    }, var.secret_parameters, { strict = true })
+  }
+}
+
+# Like most cloud resources, this one is replaced if its name changes.
+resource "terraform_data" "service" {
+  for_each = var.services
+
+  triggers_replace = local.resolved[each.key].name
+  input            = local.resolved[each.key]
+}
+
+# Not in "input": terraform_data copies that to "output", which plans show.
+resource "terraform_data" "secret" {
+  for_each = var.services
+
+  triggers_replace = local.secrets[each.key]
 }
 
 output "resolved" {
-  value = { for name, service in data.paramresolver_parameters.service : name => service.resolved }
+  value = local.resolved
 }

@@ -1,0 +1,58 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package diag_test
+
+import (
+	"testing"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+)
+
+func TestTypos(t *testing.T) {
+	tests := []struct {
+		name, candidate   string
+		isTypo, resembles bool
+	}{
+		{"highAvailability", "high_availability", true, true},
+		{"storageGB", "storage-gb", true, true},
+		{"pubilc", "public", true, true},
+		{"sise", "size", true, true},
+		{"pasword", "password", true, true},
+		{"replacas", "replicas", true, true},
+		{"clss", "class", true, true},
+		{"sasl", "ssl", false, true},
+		{"saslMode", "sslMode", false, true},
+		{"cors", "cores", false, true},
+		{"path", "patch", false, true},
+		{"roleName", "ruleName", false, true},
+		{"dsn", "dns", false, true},
+		{"subnet12", "subnet21", false, true},
+		{"passwd", "password", false, true},
+		{"token", "tokenUrl", false, false},
+		{"clientSecret", "clientCert", false, false},
+	}
+
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			candidates := []string{"", test.candidate}
+
+			var want string
+			if test.isTypo {
+				want = test.candidate
+			}
+
+			if got := diag.Misspelled(test.name, candidates); got != want {
+				t.Errorf("Misspelled() = %q, want %q", got, want)
+			}
+
+			if got := diag.NewDictionary(candidates).Misspelled(test.name); got != want {
+				t.Errorf("Dictionary.Misspelled() = %q, want %q", got, want)
+			}
+
+			if got := diag.Resembles(test.name, test.candidate); got != test.resembles {
+				t.Errorf("Resembles() = %t, want %t", got, test.resembles)
+			}
+		})
+	}
+}

@@ -1,0 +1,51 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package provider_test
+
+import (
+	"fmt"
+	"testing"
+)
+
+func TestUnlistedSecrets(t *testing.T) {
+	const password = "context.resource.properties.password"
+
+	// An empty secret means that there is no warning.
+	tests := []struct {
+		name              string
+		value             any
+		parameter, secret string
+	}{
+		{"adminPassword", "x", "adminPassword", "adminPassword"},
+		{"env", object{"CLIENT_SECRET": "x"}, "env.CLIENT_SECRET", "env.CLIENT_SECRET"},
+		{"url", "db://{{" + password + "}}@host", "url", password},
+		{"password", "{{" + password + "}}", "password", password},
+		{name: "mode", value: "{{" + password + ` ? "on" : "off"}}`},
+		{name: "emptyPassword", value: ""},
+		{name: "randomPassword", value: true},
+		{name: "requirePassword", value: "yes"},
+		{name: "secretName", value: "x"},
+		{name: "existingSecret", value: "x"},
+		{name: "passwordAuth", value: "Enabled"},
+	}
+
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			_, diags := read(t, "paramresolver_parameters", object{
+				"context":    contextWith(object{"password": "hunter2"}),
+				"parameters": object{test.name: test.value},
+			})
+
+			var want string
+			if test.secret != "" {
+				want = fmt.Sprintf("WARNING: Possible mistake in parameter %s\n"+
+					"%s looks like a secret, and plans show it as part of resolved. "+
+					"List its context path in sensitive_paths, or %q in sensitive_parameters.",
+					test.parameter, test.secret, test.name)
+			}
+
+			checkEqual(t, formatDiagnostics(diags), want)
+		})
+	}
+}
