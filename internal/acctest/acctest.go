@@ -15,6 +15,9 @@ import (
 type CLI struct {
 	Path       string
 	IsOpenTofu bool
+
+	// Version is the output of the version command, which starts like "OpenTofu v1.11.5".
+	Version string
 }
 
 // FindCLI returns the CLI that TF_ACC_TERRAFORM_PATH names, or else one from the PATH. It skips the
@@ -39,5 +42,5 @@ func FindCLI(t *testing.T) CLI {
 		t.Fatal(err)
 	}
 
-	return CLI{Path: path, IsOpenTofu: strings.HasPrefix(string(version), "OpenTofu")}
+	return CLI{Path: path, IsOpenTofu: strings.HasPrefix(string(version), "OpenTofu"), Version: string(version)}
 }

@@ -4,16 +4,23 @@
 package provider_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/hashicorp/terraform-plugin-testing/helper/resource"
 	"github.com/hashicorp/terraform-plugin-testing/knownvalue"
 	"github.com/hashicorp/terraform-plugin-testing/statecheck"
 	"github.com/hashicorp/terraform-plugin-testing/tfjsonpath"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/acctest"
 )
 
 func TestAccParametersEphemeralResource(t *testing.T) {
 	login := tfjsonpath.New("data").AtMapKey("login")
+
+	// OpenTofu 1.11 lists the opening of an ephemeral resource among the changes of every plan. See
+	// https://github.com/opentofu/opentofu/issues/3781.
+	plansOpening := strings.HasPrefix(acctest.FindCLI(t).Version, "OpenTofu v1.11.")
 
 	runSteps(t, ephemeralResources, resource.TestStep{
 		Config: `
@@ -27,6 +34,7 @@ provider "echo" {
 }
 
 resource "echo" "db" {}`,
+		ExpectNonEmptyPlan: plansOpening,
 		ConfigStateChecks: []statecheck.StateCheck{
 			statecheck.ExpectKnownValue("echo.db", login, knownvalue.StringExact("hunter2")),
 		},
