@@ -279,7 +279,7 @@ func selectModuleFiles(entries []fs.DirEntry) []string {
 	for _, entry := range entries {
 		switch name := strings.ToLower(entry.Name()); {
 		case entry.IsDir() || isHidden(name):
-		case strings.HasSuffix(name, ".tf"):
+		case strings.HasSuffix(name, ".tf") || strings.HasSuffix(name, ".tf.json"):
 			terraform = append(terraform, entry.Name())
 		case name == "main.bicep" || name == "main.json":
 			main = append(main, entry.Name())

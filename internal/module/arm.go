@@ -24,17 +24,6 @@ var templateKinds = map[string]value.Kind{
 	"array":        value.KindArray,
 }
 
-func (p *parsedFiles) addTemplate(file *source.File) *diag.Diagnostic {
-	template, err := file.JSON()
-	if err != nil {
-		return err
-	}
-
-	p.templates = append(p.templates, template)
-
-	return nil
-}
-
 // readTemplates returns the interface of a Bicep module in its compiled form.
 func readTemplates(templates []source.Node) *Module {
 	m := newModule(Bicep)

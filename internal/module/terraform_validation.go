@@ -25,17 +25,31 @@ type validation struct {
 }
 
 // validationsOf returns the complete validation blocks in the block of a variable.
-func validationsOf(file *source.File, declaration *hclsyntax.Block) []validation {
+func validationsOf(file *source.File, declaration *hcl.BodyContent) []validation {
 	var validations []validation
 
-	for _, block := range declaration.Body.Blocks {
-		condition, message := block.Body.Attributes["condition"], block.Body.Attributes["error_message"]
-		if block.Type == "validation" && condition != nil && message != nil {
-			validations = append(validations, validation{file: file, condition: condition.Expr, message: message.Expr})
+	for _, block := range declaration.Blocks {
+		arguments, _ := block.Body.JustAttributes()
+
+		condition, message := nativeExpression(arguments["condition"]), nativeExpression(arguments["error_message"])
+		if condition != nil && message != nil {
+			validations = append(validations, validation{file: file, condition: condition, message: message})
 		}
 	}
 
 	return validations
+}
+
+// nativeExpression returns the expression of an argument. It returns nil if the argument is nil or
+// in JSON syntax, which does not reveal the functions that it calls.
+func nativeExpression(argument *hcl.Attribute) hclsyntax.Expression {
+	if argument == nil {
+		return nil
+	}
+
+	expr, _ := argument.Expr.(hclsyntax.Expression)
+
+	return expr
 }
 
 // checkConditions returns a violation for each validation block whose condition is certainly false.
@@ -80,7 +94,7 @@ func (v *variable) errorMessage(block validation) string {
 // A scope evaluates the expressions of a module. Anything that it has no value for is unknown.
 type scope struct {
 	values map[reference]cty.Value
-	locals hclsyntax.Attributes
+	locals hcl.Attributes
 }
 
 // A reference is the start of a traversal, such as var.name.
@@ -136,8 +150,8 @@ func (s scope) lookup(ref reference) cty.Value {
 
 	s.values[ref] = cty.DynamicVal // also ends a cycle of local values
 
-	if local := s.locals[ref.name]; ref.root == "local" && local != nil {
-		s.values[ref] = s.evaluate(local.Expr)
+	if local := nativeExpression(s.locals[ref.name]); ref.root == "local" && local != nil {
+		s.values[ref] = s.evaluate(local)
 	}
 
 	return s.values[ref]

@@ -7,8 +7,8 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/ext/typeexpr"
-	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/convert"
 
@@ -22,7 +22,7 @@ type variable struct {
 	constraint  cty.Type
 	defaults    *typeexpr.Defaults // nil if no optional attribute has a default
 	validations []validation
-	locals      hclsyntax.Attributes // those of the module, which validations may read
+	locals      hcl.Attributes // those of the module, which validations may read
 }
 
 // validate takes the steps that Terraform takes: it applies the defaults, converts the value, and
