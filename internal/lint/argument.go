@@ -179,7 +179,8 @@ func (arg *argument) result(a *render.Assignment, branch paramresolver.Node) val
 }
 
 // exampleHash stands for a resourceNameHash. No user chooses the hash, so a module must accept any.
-const exampleHash = value.String("a1b2c3d4e5f60789")
+// Like most hashes it starts with a digit, which many naming rules forbid.
+const exampleHash = value.String("1a2b3c4d5e6f7089")
 
 // anyResult returns what is known about the value of n without an assignment.
 func (arg *argument) anyResult(n paramresolver.Node) value.Value {

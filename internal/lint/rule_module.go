@@ -90,22 +90,30 @@ func checkInputCase(pass *Pass, r *recipe) {
 	}
 }
 
-// reportViolations reports the first relevant violation of each parameter.
+// reportViolations reports each invalid part of a parameter and each failing validation block once,
+// with the first assignment that leads to it.
 func reportViolations(pass *Pass, r *recipe, isRelevant func(resourcetype.Violation) bool) {
+	type mistake struct{ path, reason string }
+
 	for _, name := range r.Parameters.Keys() {
 		input := r.Module.Input(name)
 		if input == nil {
 			continue
 		}
 
+		reported := map[mistake]bool{}
+
 		for label, v := range possibleValues(r, name) {
-			violations := input.Validate(v)
+			for _, violation := range input.Validate(v) {
+				key := mistake{violation.Path.String(), violation.Reason}
+				if reported[key] || !isRelevant(violation) {
+					continue
+				}
 
-			if i := slices.IndexFunc(violations, isRelevant); i >= 0 {
-				at := r.atParameter(name, violations[i].Path)
-				pass.reportf(at, "%s", violations[i].Describe(subjectWith(label))).Suggestion = violations[i].Suggestion
+				reported[key] = true
 
-				break
+				at := r.atParameter(name, violation.Path)
+				pass.reportf(at, "%s", violation.Describe(subjectWith(label))).Suggestion = violation.Suggestion
 			}
 		}
 	}
