@@ -4,6 +4,7 @@
 package diag
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -21,6 +22,9 @@ const (
 	// a shorter word it often makes another one, as in "path" and "patch", or "role" and "rule".
 	minDistinctiveLength = 6
 )
+
+// wordStart matches the first two letters of nearly all English words.
+var wordStart = regexp.MustCompile(`^(.?[aeiouy]|[bcfgps]l|[bcdfgptw]r|[cpstw]h|s[ckmnpqtw]|tw)`)
 
 // Misspelled returns the candidate of which name is a typo, or "" if there is none. "sise",
 // "pasword" and "sku_name" for "skuName" are typos, but "tags" beside "tag", "httpsPort" beside
@@ -94,7 +98,20 @@ func Resembles(name, candidate string) bool {
 		return distance(strings.Join(a, ""), strings.Join(b, "")) <= 1
 	}
 
-	return slices.EqualFunc(a, b, func(x, y string) bool { return Closest(x, []string{y}) != "" })
+	return slices.EqualFunc(a, b, resemblesWord)
+}
+
+// resemblesWord is like [Resembles] for single words. Replacing several letters of a short word
+// makes another one, as in "secret" and "secure".
+func resemblesWord(word, candidate string) bool {
+	isShort := len(word) <= minDistinctiveLength
+	isReworded := len(candidate) <= len(word)+1 && distance(word, candidate) > 1
+
+	if isShort && isReworded {
+		return false
+	}
+
+	return Closest(word, []string{candidate}) != ""
 }
 
 // Words splits a name in camel, snake or kebab case into its words, in lower case.
@@ -146,9 +163,7 @@ func isSlip(long, short []rune) bool {
 
 	if len(long) > len(short) {
 		isDoubled := i > 0 && long[i] == long[i-1]
-		isUnpronounceable := len(short) > maxAcronymLength && !strings.ContainsAny(string(short), vowels)
-
-		return isDoubled || isDistinctive || isInside && isUnpronounceable
+		return isDoubled || isDistinctive || isInside && isUnpronounceable(short, i)
 	}
 
 	isSwapped := !slices.Equal(long[i+1:], short[i+1:])
@@ -161,6 +176,16 @@ func isSlip(long, short []rune) bool {
 	}
 
 	return isInside && areAmong("sz") || isDistinctive && areAmong(vowels)
+}
+
+// isUnpronounceable reports whether a word that has lost the letter at index i is unlikely to be
+// another word or an acronym: "clss" has no vowel, and no word starts like "sze".
+func isUnpronounceable(word []rune, i int) bool {
+	if !strings.ContainsAny(string(word), vowels) {
+		return len(word) > maxAcronymLength
+	}
+
+	return i == 1 && !wordStart.MatchString(string(word))
 }
 
 func commonPrefixLength[T comparable](a, b []T) int {

@@ -18,10 +18,11 @@ var (
 	// secretSuffixes end the names of secrets. Most words need a qualifier: a "tlsSecret" is the
 	// name of a Kubernetes object, and a "partitionKey" or a "pageToken" is public.
 	secretSuffixes = []string{
-		"password", "passwd", "passphrase",
+		"password", "passwordwo", "passwd", "passphrase", "adminpwd", "dbpass", "dbpwd",
 		"apisecret", "appsecret", "clientsecret", "jwtsecret", "sessionsecret", "sharedsecret", "signingsecret",
 		"webhooksecret",
 		"accesstoken", "apitoken", "authtoken", "bearertoken", "refreshtoken", "sastoken", "sessiontoken",
+		"bottoken", "githubtoken", "gitlabtoken", "vaulttoken",
 		"accountkey", "apikey", "privatekey", "secretaccesskey",
 	}
 
@@ -75,12 +76,28 @@ func (s *secrets) unlistedWarnings(plain value.Value) diag.Diagnostics {
 	}
 
 	for parameter, v := range value.Walk(plain) {
-		if isNonEmptyString(v) && isSecretName(lastKey(parameter)) {
+		switch {
+		case isNonEmptyString(v) && isSecretName(lastKey(parameter)):
 			warn(parameter, parameter.String())
+		case isSecretEntry(v):
+			warn(parameter.Child("value"), parameter.Child("value").String())
 		}
 	}
 
 	return forParameters(diags)
+}
+
+// isSecretEntry reports whether v is a secret in the form that containers take environment
+// variables in: { name = "DB_PASSWORD", value = "..." }.
+func isSecretEntry(v value.Value) bool {
+	entry, ok := v.(value.Object)
+	if !ok {
+		return false
+	}
+
+	name, ok := entry.Get("name").(value.String)
+
+	return ok && isSecretName(string(name)) && isNonEmptyString(entry.Get("value"))
 }
 
 func isNonEmptyString(v value.Value) bool {
