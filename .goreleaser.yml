@@ -38,7 +38,7 @@ sboms:
 
 checksum:
   name_template: "{{ .ProjectName }}_{{ .Version }}_SHA256SUMS"
-  # The Terraform Registry refuses a release that lists anything but archives and manifest, such as an SBOM.
+  # The Terraform Registry rejects a release that lists anything but archives and manifest, such as an SBOM.
   ids: [archive]
   extra_files: &manifest
     - glob: terraform-registry-manifest.json

@@ -3,14 +3,15 @@
 help: ## List these targets.
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-10s %s\n", $$1, $$2 }' GNUmakefile
 
-build: ## Build the provider into bin/, and say how Terraform and OpenTofu use it.
+build: ## Build the provider into bin/, and print how to use it.
 	@scripts/build bin
 
 demo: build ## Resolve the parameters of examples/drive-a-module, and check examples/recipe-pack.
 	@scripts/demo
 
-test: ## Run all tests. CLI=terraform or CLI=tofu chooses one; TESTARGS go to go test.
+test: ## Run all tests. CLI=terraform or CLI=tofu selects the CLI; TESTARGS are passed to go test.
 	cli=$$(scripts/find-cli $(CLI)) && TF_ACC_TERRAFORM_PATH=$$cli TF_CLI_CONFIG_FILE=/dev/null go test $(or $(TESTARGS),./...)
+	$(if $(TESTARGS),,go test -C tools/download)
 
 fuzz: ## Look for inputs that crash a parser, for 30 seconds each or for TIME.
 	for file in $$(grep -rl '^func Fuzz' internal); do \
@@ -20,6 +21,7 @@ fuzz: ## Look for inputs that crash a parser, for 30 seconds each or for TIME.
 lint: ## Lint the Go code and, where shellcheck is installed, the scripts.
 	go tool -modfile=tools/lint/go.mod golangci-lint run
 	go tool -C bench -modfile=../tools/lint/go.mod golangci-lint run
+	go tool -C tools/download -modfile=../lint/go.mod golangci-lint run
 	! command -v shellcheck >/dev/null || shellcheck .ci/run scripts/*
 
 generate: build ## Format the examples, and write docs/.

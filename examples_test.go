@@ -51,25 +51,14 @@ func TestExamplesFitTheirModules(t *testing.T) {
 	}
 }
 
-// directRecipe is a correct recipe, and wrappedRecipe is the mistake that the README shows.
-const (
-	directRecipe = `mcr.microsoft.com/bicep/avm/res/db-for-postgre-sql/flexible-server:0.15.2'
-        parameters: {
-          name: 'psql-{{context.azure.resourceNameHash}}'
-          administratorLogin: '{{context.resource.properties.username}}'
-          administratorLoginPassword: '{{context.resource.properties.password}}'
-          authConfig: { activeDirectoryAuth: 'Disabled', passwordAuth: 'Enabled' }
-          tier: '{{context.resource.properties.size == "S" ? "Burstable" : "GeneralPurpose"}}'
-          skuName: '{{context.resource.properties.size == "S" ? "Standard_B2s" : "Standard_D4ds_v5"}}'
-          storageSizeGB: '{{context.resource.properties.size == "S" ? 32 : 256}}'
-          highAvailability: 'Disabled'
-          availabilityZone: -1
-`
-	wrappedRecipe = `ghcr.io/radius-project/azure-aks-recipes/postgresqldatabases:latest'
-        parameters: {
-          name: 'pgsql-{{context.azure.resourceNameHash}}'
-`
-)
+func TestRepositoryPassesCheck(t *testing.T) {
+	var output strings.Builder
+
+	status := cli.Run("", []string{"check", "-format", "text"}, &output, &output)
+	if status != 0 {
+		t.Errorf("check exits with status %d, want 0:\n%s", status, &output)
+	}
+}
 
 // An edit is a change to an example, and a command whose output after the change is on a page.
 type edit struct{ file, before, after, command string }
@@ -77,7 +66,6 @@ type edit struct{ file, before, after, command string }
 var edits = []edit{
 	{"data-sources/paramresolver_parameters/data-source.tf", "properties.size", "propertis.size", "validate"},
 	{"test-a-recipe-pack/pack.bicep", `properties.size == "S" ? "`, `properties.sise == "S" ? "`, "check"},
-	{"test-a-recipe-pack/pack.bicep", directRecipe, wrappedRecipe, "test"},
 	{"test-a-recipe-pack/pack.bicep", "32 : 256", `32 : context.resource.properties.size == "M" ? 512 : 256`, "apply"},
 	{"functions/render/app.bicep", "size: 'S'", "size: 'M'", "plan"},
 	{"functions/render/app.bicep", "size: 'S'", "size: 'XL'", "plan"},
@@ -96,7 +84,7 @@ func TestExamplesMatchDocs(t *testing.T) {
 
 	r := newRunner(t)
 
-	outputs := append(r.runExamples(t), r.runConsole(t))
+	outputs := append(r.runExamples(t), r.runConsole(t), runReadmeCommands(t))
 	for _, e := range edits {
 		outputs = append(outputs, r.runEdit(t, e))
 	}
@@ -143,13 +131,14 @@ func quotedBlocks(page, markdown string) []string {
 	return blocks
 }
 
-// screenshotLines returns the lines of output in a picture of a terminal.
+// screenshotLines returns the lines of output in a picture of a terminal, without the indentation
+// and the carets that only a terminal shows.
 func screenshotLines(svg string) []string {
 	var lines []string
 
 	for _, match := range svgText.FindAllStringSubmatch(svg, -1) {
 		if line := svgTag.ReplaceAllString(match[1], ""); !strings.HasPrefix(line, "$ ") {
-			lines = append(lines, line+"\n")
+			lines = append(lines, strings.TrimLeft(line, " ^"))
 		}
 	}
 
@@ -166,6 +155,26 @@ func closest(transcript, block string) string {
 	lines := strings.SplitAfter(transcript[strings.Index(transcript, prefix)+1:], "\n")
 
 	return strings.Join(lines[:min(len(lines), strings.Count(block, "\n"))], "")
+}
+
+var readmeCommand = regexp.MustCompile(`(?m)^terraform-provider-paramresolver (.*)$`)
+
+// runReadmeCommands runs the provider's commands as the README shows them, and returns their
+// output.
+func runReadmeCommands(t *testing.T) string {
+	t.Helper()
+	t.Setenv("GITHUB_ACTIONS", "")
+
+	var output strings.Builder
+
+	for _, match := range readmeCommand.FindAllStringSubmatch(readFile(t, "README.md"), -1) {
+		status := cli.Run("", strings.Fields(match[1]), &output, &output)
+		if status != 0 {
+			t.Errorf("%s exits with status %d, want 0:\n%s", match[0], status, &output)
+		}
+	}
+
+	return output.String()
 }
 
 // A runner runs a CLI with the provider as `make build` installs it.
@@ -225,6 +234,7 @@ func (r runner) runConsole(t *testing.T) string {
 	return "> " + consoleInput + r.mustRun(t, r.prepare(t, "examples/provider"), "console")
 }
 
+// runEdit returns the edited file, followed by the output of the edit's command.
 func (r runner) runEdit(t *testing.T, e edit) string {
 	t.Helper()
 
@@ -246,7 +256,7 @@ func (r runner) runEdit(t *testing.T, e edit) string {
 
 	output, _ := r.run(t, dir, e.command) // most edits are meant to fail
 
-	return output
+	return readFile(t, file) + output
 }
 
 // prepare returns the directory of an initialized copy of an example.

@@ -1,5 +1,5 @@
 name: Bug
-description: Something gives a wrong result, fails, or says something unhelpful.
+description: Report an incorrect result, a failure or an unclear message.
 labels: [bug]
 body:
   - type: textarea

@@ -9,7 +9,7 @@ variable "database_password" {
   sensitive = true
 }
 
-# Like the host of a real database, the output is unknown in a plan that changes it.
+# Like the host of a real database, the output is unknown until apply whenever the input changes.
 resource "terraform_data" "database" {
   input = var.database_host
 }

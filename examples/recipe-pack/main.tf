@@ -1,5 +1,5 @@
 # Checks the recipes of pack.bicep against the resource types in types/.
-# To try a pack of your own, replace those files, and the resource below.
+# To try your own pack, replace those files and the resource below.
 
 terraform {
   required_version = ">= 1.7" # Terraform 1.8 or OpenTofu 1.7
@@ -30,7 +30,7 @@ locals {
   })
 }
 
-# Outputs are printed in alphabetical order: the request comes first, and the mistakes come last.
+# Outputs are printed in alphabetical order: the request comes first, and the findings come last.
 
 output "developer_asks_for" {
   value = { (local.type) = local.properties }

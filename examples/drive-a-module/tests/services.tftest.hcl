@@ -1,12 +1,12 @@
 run "create" {
   assert {
     condition     = output.services.worker.replicas == 1
-    error_message = "One replica is enough for a small service."
+    error_message = "A small service must have one replica."
   }
 
   assert {
     condition     = output.services.worker.port == 8080
-    error_message = "A service without a port gets the default."
+    error_message = "A service without a port must use the default port."
   }
 }
 

@@ -20,7 +20,7 @@ ephemeral "paramresolver_parameters" "orders" {
   }
 }
 
-# A database would take the password in a write-only argument. Here, a command does.
+# This command stands in for a database resource that accepts the password in a write-only argument.
 resource "terraform_data" "orders" {
   provisioner "local-exec" {
     command     = "test -n \"$PGPASSWORD\""

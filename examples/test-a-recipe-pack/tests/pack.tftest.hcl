@@ -11,7 +11,7 @@ run "sizes_are_reviewed" {
   command = plan
 
   assert {
-    # Many mistakes change the sizes too, and must not be written to the file.
+    # Fix findings first, so that incorrect parameters are not recorded in sizes.yaml.
     condition     = length(output.to_fix) > 0 || output.sizes_are_reviewed
     error_message = "The sizes have changed. Run: terraform apply -auto-approve && terraform output -raw sizes > sizes.yaml"
   }

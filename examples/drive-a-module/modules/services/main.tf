@@ -43,7 +43,7 @@ locals {
     }, var.parameters, { strict = true })
   }
 
-  # One sensitive argument makes the whole result sensitive, so secrets get a call of their own.
+  # One sensitive argument makes the whole result sensitive, so resolve secrets separately.
   secrets = {
     for name, service in var.services : name => provider::paramresolver::resolve({
       resource = {
@@ -63,7 +63,7 @@ resource "terraform_data" "service" {
   input            = local.resolved[each.key]
 }
 
-# Not in "input": terraform_data copies that to "output", which plans show.
+# Keep secrets out of "input", because terraform_data copies it to "output", which plans show.
 resource "terraform_data" "secret" {
   for_each = var.services
 

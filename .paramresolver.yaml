@@ -1,0 +1,3 @@
+# Test data contains deliberate mistakes.
+exclude:
+  - "**/testdata"
