@@ -45,6 +45,11 @@ func runRender(args []string, stdout, stderr io.Writer) (int, error) {
 	result := render.Application(ws, render.Options{Environment: cmp.Or(opts.environments...), ResourceGroup: *group})
 	r.noteUnused(opts.paths, ws)
 
+	// A result with default values must not pass for one with those of a parameter file.
+	for _, unused := range ws.UnusedParameterFiles() {
+		r.note(unused.Range.File + ": " + unused.Text())
+	}
+
 	switch {
 	case len(result.Mistakes) > 0:
 		return exitFindings, formatText(stderr, result.Errors(), r.byName)

@@ -133,7 +133,7 @@ func deployOnly(ws *workspace.Workspace, entrypoint *workspace.Entrypoint, optio
 	switch {
 	case entrypoint.Ambiguity != nil && len(d.calls)+len(d.obstacles) > 0:
 		return &deployment{obstacles: diag.Diagnostics{entrypoint.Ambiguity}}
-	case len(targets) > 1 && d.usesTarget:
+	case len(targets) > 1 && d.usesTarget && !d.unknown:
 		return &deployment{obstacles: diag.Diagnostics{askForTarget(targets)}}
 	default:
 		return d

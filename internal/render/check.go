@@ -133,7 +133,9 @@ func checkLiterals(ws *workspace.Workspace, entrypoint *workspace.Entrypoint, t 
 	// Without parameters, conditions hardly ever have two outcomes.
 	hasChoices := slices.ContainsFunc(entrypoint.File.Decls, func(decl syntax.Decl) bool {
 		_, isParam := decl.(*syntax.Param)
-		return isParam && decl.Symbol() != "environment" && decl.Symbol() != "application"
+		_, isModule := decl.(*syntax.Module)
+
+		return isModule || (isParam && decl.Symbol() != "environment" && decl.Symbol() != "application")
 	})
 	if !hasChoices {
 		return nil
@@ -147,6 +149,10 @@ func checkLiterals(ws *workspace.Workspace, entrypoint *workspace.Entrypoint, t 
 	var diags diag.Diagnostics
 
 	for _, instance := range eval.New(entrypoint.File, config).Instances() {
+		if err := instance.Err(); err != nil && errors.Is(err, eval.ErrMissingModule) {
+			diags = append(diags, err)
+		}
+
 		if instance.Resource == nil || instance.Resource.Existing || instance.IsDisabled() {
 			continue
 		}
@@ -154,6 +160,11 @@ func checkLiterals(ws *workspace.Workspace, entrypoint *workspace.Entrypoint, t 
 		r := d.evaluate(instance)
 		if r.class == misspelled {
 			diags = append(diags, r.misspelledTypeError())
+		}
+
+		if r.class == managed && r.Err() == nil {
+			diags = append(diags, r.validateType()...)
+			diags = append(diags, d.validateIDs(r)...)
 		}
 
 		if properties := r.Body().Get("properties"); r.schema != nil && properties.Exists() {

@@ -15,6 +15,17 @@ func (d *deployment) context(r *resource) value.Value {
 	written := r.writtenProperties()
 
 	sections := providerScopes(r.target.environment.Providers().Value)
+
+	// If nothing ties the resource or its pack to the environment, they may be meant for another
+	// one, which has the providers that this one lacks.
+	isAssumed := !r.target.certain && !slices.Contains(r.target.environment.Packs, r.recipe.Pack)
+
+	for section, input := range sections {
+		if isAssumed && value.IsNull(input) {
+			sections[section] = &value.Deferred{Reason: errNoProviders}
+		}
+	}
+
 	sections[recipecontext.Resource] = r.id
 	sections[recipecontext.Environment] = r.target.id
 	sections[recipecontext.Application] = r.application()

@@ -4,6 +4,7 @@
 package render
 
 import (
+	"cmp"
 	"errors"
 	"strings"
 
@@ -56,10 +57,17 @@ func deploy(ws *workspace.Workspace, entrypoint *workspace.Entrypoint, t target)
 	evaluator := eval.New(entrypoint.File, d.evalConfig())
 	d.checkFile(evaluator)
 
+	for _, err := range entrypoint.Diagnostics {
+		if !errors.Is(err, eval.ErrSkipped) {
+			d.addMistakes(err)
+		}
+	}
+
 	// A connection may refer to any resource, so all of them are evaluated first.
 	for _, instance := range evaluator.Instances() {
 		switch {
 		case instance.IsDisabled():
+		case instance.Module != nil && awaitsApply(instance):
 		case instance.Module != nil:
 			d.checkModule(instance)
 		default:
@@ -72,6 +80,12 @@ func deploy(ws *workspace.Workspace, entrypoint *workspace.Entrypoint, t target)
 	}
 
 	return d
+}
+
+// awaitsApply reports whether an unknown value decides if an instance is deployed. Until that is
+// known, nothing in it is a mistake.
+func awaitsApply(instance *eval.Instance) bool {
+	return value.IsUnknown(instance.Condition) || value.IsUnknown(instance.Loop)
 }
 
 func (d *deployment) addMistakes(diags ...*diag.Diagnostic) {
@@ -151,8 +165,10 @@ func (d *deployment) checkModule(call *eval.Instance) {
 // passesRadiusID reports whether the parameters of a module include an environment or an
 // application.
 func passesRadiusID(params source.Node) bool {
-	if !value.IsKnown(value.Lookup(params.Value, "environment")) {
-		return true
+	for _, name := range []string{"environment", "application"} {
+		if !value.IsKnown(value.Lookup(params.Value, name)) {
+			return true
+		}
 	}
 
 	return value.Contains(params.Value, func(v value.Value) bool {
@@ -166,13 +182,18 @@ func passesRadiusID(params source.Node) bool {
 // render validates a resource and, if a recipe deploys it, adds its module call.
 func (d *deployment) render(r *resource) {
 	isApplication := strings.EqualFold(r.typeName(), workspace.ApplicationType)
+	isValidated := !r.Resource.Existing && (r.class == managed || isApplication)
 
 	switch {
+	case awaitsApply(r.Instance):
+		d.unknown = d.unknown || isValidated
+		return
+
 	case r.class == misspelled:
 		d.addMistakes(r.misspelledTypeError())
 		return
 
-	case r.Resource.Existing, r.class != managed && !isApplication:
+	case !isValidated:
 		d.checkReads(r.Body())
 		return
 
@@ -181,8 +202,7 @@ func (d *deployment) render(r *resource) {
 		return
 	}
 
-	// Whether it is validated at all is not known until apply.
-	if value.IsUnknown(r.Condition) || value.IsUnknown(r.Loop) || value.IsUnknown(r.Body().Value) {
+	if value.IsUnknown(r.Body().Value) {
 		d.unknown = true
 		return
 	}
@@ -190,6 +210,17 @@ func (d *deployment) render(r *resource) {
 	valid := d.validate(r)
 	if !r.needsRecipe() {
 		return
+	}
+
+	hasChoice := len(d.ws.Environments) > 1
+	if hasChoice && value.IsUnknown(r.target.id) {
+		d.unknown = true
+		return
+	}
+
+	if hasChoice && r.target.computed {
+		d.addObstacle(r.typeErrorf(nil, "The environment of this resource is not known. %s",
+			explain(cmp.Or(nameIn(r.target.id), r.target.id))))
 	}
 
 	d.checkRecipe(r)

@@ -14,11 +14,13 @@ import (
 // such as the resource group.
 var errIncompleteID = errors.New("incomplete resource ID")
 
+const groupPrefix value.String = "/planes/radius/local/resourceGroups/"
+
 // groupScope returns the start of the IDs in a resource group, whose name may be "" if it is not
 // known.
 func groupScope(name string) value.Value {
 	group := segment(value.String(name), "resourceGroup", errNoResourceGroup)
-	return value.Concat(value.String("/planes/radius/local/resourceGroups/"), group)
+	return value.Concat(groupPrefix, group)
 }
 
 // segment returns v as a segment of an ID. Unless v is unknown or a string that is not empty, the

@@ -60,7 +60,7 @@ func (d *deployment) evaluate(instance *eval.Instance) *resource {
 	}
 
 	name := segment(value.Lookup(r.Body().Value, "name"), r.Address+".name", eval.ErrUnsupported)
-	r.id = resourceID(d.target.scope, r.typeName(), name)
+	r.id = resourceID(d.scopeFor(instance), r.typeName(), name)
 
 	if key, ok := keyOf(r.id); ok {
 		d.byID[key] = append(d.byID[key], r)
@@ -77,6 +77,19 @@ func (d *deployment) evaluate(instance *eval.Instance) *resource {
 	r.reference = r.newReference()
 
 	return r
+}
+
+// scopeFor returns the start of the ID of a resource. The resource group is deferred if the
+// resource or one of its modules has a scope of its own.
+func (d *deployment) scopeFor(instance *eval.Instance) value.Value {
+	for ; instance != nil; instance = instance.Parent {
+		if instance.Body().Get("scope").Exists() {
+			group := segment(nil, instance.Address+".scope", eval.ErrUnsupported)
+			return value.Concat(groupPrefix, group)
+		}
+	}
+
+	return d.target.scope
 }
 
 // newReference returns the value of the resource's symbol.

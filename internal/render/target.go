@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/eval"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/recipecontext"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/resourcetype"
@@ -29,6 +30,10 @@ type target struct {
 
 	// tentative reports whether it is one of several that are tried.
 	tentative bool
+
+	// computed reports whether a resource selects its environment with Bicep code that is deferred.
+	// The environment of the deployment then stands in for it, but may be the wrong one.
+	computed bool
 }
 
 // targetsOf returns the environments to which an entrypoint may be deployed, which are at least
@@ -132,6 +137,10 @@ func (d *deployment) targetOf(r *resource) (target, *diag.Diagnostic) {
 		d.usesTarget = true
 		named.environment, named.certain, named.tentative = d.target.environment, false, d.target.tentative
 
+		// Unlike id, this disregards a deferred spread, which hardly ever replaces the environment.
+		written := r.Body().Get("properties").Get("environment").Value
+		named.computed = value.IsDeferred(written) && !d.isImplicitEnvironment(written) && !isUnsetParameter(written)
+
 		return named, nil
 	}
 
@@ -144,6 +153,19 @@ func (d *deployment) targetOf(r *resource) (target, *diag.Diagnostic) {
 	}
 
 	return named, nil
+}
+
+// isUnsetParameter reports whether v is just a parameter without a value. As the environment of a
+// resource, it is meant to receive the one that the application is deployed to.
+func isUnsetParameter(v value.Value) bool {
+	deferred, ok := v.(*value.Deferred)
+	if !ok {
+		return false
+	}
+
+	unset, ok := errors.AsType[*eval.UnsetParameterError](deferred.Reason)
+
+	return ok && deferred.Source == "${"+unset.Name+"}"
 }
 
 // isImplicitEnvironment reports whether id is the ID that rad deploy passes for the target, as

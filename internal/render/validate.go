@@ -115,6 +115,8 @@ func (r *resource) validateValue(schema *resourcetype.Schema, path *value.Path, 
 		at := n.At(v.Path)
 		if isAboutKey(v) {
 			at.Range = at.Key
+		} else if r.isPlaceholder(at) {
+			continue
 		}
 
 		d := r.errorAt(at, "%s", v.Describe(cmp.Or(path.Join(v.Path).String(), "properties")))
@@ -128,6 +130,12 @@ func (r *resource) validateValue(schema *resourcetype.Schema, path *value.Path, 
 	}
 
 	return diags
+}
+
+// isPlaceholder reports whether n is the blank value of a parameter in a resource that may not be
+// deployed. Whoever switches the resource on is expected to set that parameter too.
+func (r *resource) isPlaceholder(n source.Node) bool {
+	return !r.IsCertain() && n.Exists() && n.Origin.Parameter && value.IsBlank(n.Value)
 }
 
 func isAboutKey(v resourcetype.Violation) bool {
@@ -172,6 +180,10 @@ func (d *deployment) validateIDs(r *resource) diag.Diagnostics {
 	check(recipecontext.Application, r.application())
 
 	for name, connection := range properties.Get("connections").Fields() {
+		if r.isPlaceholder(connection.Get("source")) {
+			continue
+		}
+
 		id := value.Lookup(r.writtenProperties(), "connections", name, "source")
 
 		if message := d.sourceProblem(r, id); message != "" {

@@ -169,6 +169,8 @@ func (l *loader) loadResource(entrypoint *Entrypoint, instance *eval.Instance) {
 	switch {
 	case instance.Err() != nil:
 		l.report(instance.Err())
+	case resourceType == PackType && value.IsUnknown(value.Lookup(body.Value, "name")):
+		l.Unknown = true // environments find packs by name
 	case resource.Existing: // declared elsewhere
 	case mayBeDisabled || hasUnknownStructure(resourceType, body.Value):
 		l.Unknown = true

@@ -37,8 +37,8 @@ type Entrypoint struct {
 	// deferred.
 	Applications value.List
 
-	// diagnostics lists the problems with its parameter files.
-	diagnostics diag.Diagnostics
+	// Diagnostics lists the problems with its parameter files.
+	Diagnostics diag.Diagnostics
 }
 
 // findEntrypoints returns the entrypoints of all Bicep files, whether or not they concern Radius.
@@ -142,7 +142,7 @@ func (l *loader) addEntrypoints(candidates []*Entrypoint) {
 
 		entrypoint.OnlyPlatform = !l.anyFile(entrypoint, mayDeclareApplication)
 		l.Entrypoints = append(l.Entrypoints, entrypoint)
-		l.report(entrypoint.diagnostics...)
+		l.report(entrypoint.Diagnostics...)
 
 		for _, file := range l.reach(entrypoint.File, added) {
 			l.Bicep = append(l.Bicep, file)

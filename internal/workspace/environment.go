@@ -26,8 +26,8 @@ type Environment struct {
 	Packs    []*Pack
 	Complete bool
 
-	// ambiguity is set if one of its packs has several parameter files. Packs then has the first
-	// variant.
+	// ambiguity is set if one of its packs has several variants (see [Tie]). Packs then has the
+	// first.
 	ambiguity *diag.Diagnostic
 }
 
@@ -246,7 +246,7 @@ func (l *loader) findPack(e *Environment, reference source.Node) *Pack {
 		pack.attached = true
 	}
 
-	nearest := Nearest(l.packsByName[name], e.Range.File, e.Entrypoint)
+	nearest := Nearest(l.packsByName[name], e.deployedFrom(), e.Entrypoint)
 
 	if len(nearest) > 1 {
 		tie := Tie(reference.Range, &nearest[0].Declaration, &nearest[1].Declaration)

@@ -25,10 +25,22 @@ type declared[T any] interface {
 
 func (d *Declaration) declaration() *Declaration { return d }
 
+// deployedFrom returns the name of the file that deploys the declaration, itself or through
+// modules.
+func (d *Declaration) deployedFrom() string {
+	if d.Entrypoint == nil {
+		return d.Range.File
+	}
+
+	return d.Entrypoint.File.Source.Name
+}
+
 // Nearest returns the candidates that are nearest to a file, without those that equal an earlier
 // one. It prefers the declarations of the given entrypoint, which may be nil.
 func Nearest[T declared[T]](candidates []T, file string, entrypoint *Entrypoint) []T {
-	nearest := source.Nearest(file, candidates, func(candidate T) string { return candidate.declaration().Range.File })
+	// A declaration in a shared module belongs to the project that calls the module.
+	nearest := source.Nearest(file, candidates, func(c T) string { return c.declaration().deployedFrom() })
+	nearest = source.Nearest(file, nearest, func(c T) string { return c.declaration().Range.File })
 
 	own := slices.DeleteFunc(slices.Clone(candidates), func(candidate T) bool {
 		return entrypoint == nil || candidate.declaration().Entrypoint != entrypoint
@@ -66,11 +78,16 @@ func (d *Declaration) equals(other *Declaration) bool {
 }
 
 // Tie returns the diagnostic for a reference at rng that fits two declarations equally well. Its
-// cause is [ErrDuplicate], unless they are one declaration with different parameter files. Then it
-// has no cause, and asks the user to choose.
+// cause is [ErrDuplicate], unless they are one declaration with different parameter files, or
+// conditions decide between them. Then it has no cause, and asks the user to choose.
 func Tie(rng diag.Range, a, b *Declaration) *diag.Diagnostic {
 	if a.Range == b.Range && a.Entrypoint != nil && a.Entrypoint.Ambiguity != nil {
 		return a.Entrypoint.Ambiguity
+	}
+
+	if a.Entrypoint != nil && b.Entrypoint != nil && (!a.Certain || !b.Certain) {
+		return diag.Errorf(nil, rng, "Conditions decide whether %s is the one in %s or in %s. "+
+			"Pass the parameters that they depend on.", diag.Quote(a.Name), a.Range, b.Range)
 	}
 
 	return diag.Errorf(ErrDuplicate, rng, "%s is declared differently in %s and in %s. Rename one, or pass only one.",

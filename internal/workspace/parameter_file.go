@@ -5,6 +5,7 @@ package workspace
 
 import (
 	"cmp"
+	"errors"
 	"path"
 	"slices"
 	"strings"
@@ -21,7 +22,7 @@ type parameterFiles struct {
 
 	entrypoints map[*syntax.File][]*Entrypoint
 	ambiguous   map[*syntax.File]diag.Diagnostics // about JSON files that fit other Bicep files too
-	unused      map[*syntax.File]diag.Diagnostics // about JSON files that fit only in part
+	unused      map[*syntax.File]diag.Diagnostics // about JSON files that fit in part, or are elsewhere
 }
 
 func newParameterFiles(l *loader) *parameterFiles {
@@ -54,7 +55,7 @@ func (p *parameterFiles) addBicep(file *syntax.File) *syntax.File {
 		File:          target,
 		ParameterFile: file.Source.Name,
 		Arguments:     eval.New(file, p.evalConfig()).Arguments(),
-		diagnostics:   file.Errors,
+		Diagnostics:   file.Errors,
 	})
 
 	return target
@@ -71,11 +72,11 @@ func (p *parameterFiles) addJSON(files []*source.File, roots []*syntax.File) {
 	}
 
 	for _, file := range files {
-		p.addJSONFile(file, byDirectory[path.Dir(file.Name)])
+		p.addJSONFile(file, byDirectory[path.Dir(file.Name)], roots)
 	}
 }
 
-func (p *parameterFiles) addJSONFile(file *source.File, neighbors []*syntax.File) {
+func (p *parameterFiles) addJSONFile(file *source.File, neighbors, roots []*syntax.File) {
 	document, err := file.JSON()
 	parameters := document.Get("parameters")
 
@@ -83,14 +84,19 @@ func (p *parameterFiles) addJSONFile(file *source.File, neighbors []*syntax.File
 		return
 	}
 
-	targets := slices.DeleteFunc(slices.Clone(neighbors), func(root *syntax.File) bool {
-		return err != nil || !declaresParameters(root, parameters.Keys())
-	})
+	names := parameters.Keys()
+	doesNotFit := func(root *syntax.File) bool { return err != nil || !declaresParameters(root, names) }
+	targets := slices.DeleteFunc(slices.Clone(neighbors), doesNotFit)
 
 	switch len(targets) {
 	case 0:
 		unused := cmp.Or(err, diag.Errorf(eval.ErrSkipped, parameters.Key,
 			"These parameters are not used, because no Bicep file in this directory declares all of them."))
+
+		// A directory of parameter files usually belongs to a Bicep file elsewhere.
+		if len(neighbors) == 0 {
+			neighbors = slices.DeleteFunc(slices.Clone(roots), doesNotFit)
+		}
 
 		for _, root := range neighbors {
 			p.unused[root] = append(p.unused[root], unused)
@@ -139,6 +145,37 @@ func jsonArguments(parameters source.Node) source.Node {
 	return parameters.WithValue(arguments)
 }
 
+// UnusedParameterFiles returns a diagnostic for each parameter file that looks meant for an
+// entrypoint but does not apply to it. It omits those that are an [Entrypoint.Ambiguity].
+func (w *Workspace) UnusedParameterFiles() diag.Diagnostics {
+	var unused diag.Diagnostics
+
+	for _, entrypoint := range w.Entrypoints {
+		for _, d := range entrypoint.Diagnostics {
+			if errors.Is(d, eval.ErrSkipped) && d != entrypoint.Ambiguity {
+				unused = append(unused, d)
+			}
+		}
+	}
+
+	return unused.SortedUnique()
+}
+
+// forModulesOf returns a diagnostic for each .bicepparam file that is using a module of root.
+func (p *parameterFiles) forModulesOf(root *syntax.File) diag.Diagnostics {
+	var diags diag.Diagnostics
+
+	for _, module := range p.reach(root, map[*syntax.File]bool{})[1:] {
+		for _, entrypoint := range p.entrypoints[module] {
+			diags = append(diags, diag.Errorf(eval.ErrSkipped, entrypoint.Arguments.Range,
+				"These parameters are not used, because %s is a module of another file. "+
+					"To use them, leave that file out.", diag.Quote(module.Source.Name)))
+		}
+	}
+
+	return diags
+}
+
 // entrypointsOf returns an entrypoint for each parameter file of a root, or one without any.
 func (p *parameterFiles) entrypointsOf(root *syntax.File) []*Entrypoint {
 	entrypoints := p.entrypoints[root]
@@ -158,9 +195,11 @@ func (p *parameterFiles) entrypointsOf(root *syntax.File) []*Entrypoint {
 			diag.Quote(root.Source.Name), diag.QuotedList(names, "and"))
 	}
 
+	unused := slices.Concat(p.unused[root], p.forModulesOf(root))
+
 	for _, entrypoint := range entrypoints {
 		entrypoint.Ambiguity = ambiguity
-		entrypoint.diagnostics = slices.Concat(entrypoint.diagnostics, p.ambiguous[root], p.unused[root])
+		entrypoint.Diagnostics = slices.Concat(entrypoint.Diagnostics, p.ambiguous[root], unused)
 	}
 
 	return entrypoints

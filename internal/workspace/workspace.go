@@ -211,12 +211,12 @@ func parseManifests(files []*source.File) []*resourcetype.Manifest {
 	return manifests
 }
 
-// checkParameterNames returns an error for a value whose parameter no file declares.
+// checkParameterNames returns an error for a value whose parameter no entrypoint declares.
 func (l *loader) checkParameterNames() *diag.Diagnostic {
 	declared := map[string]bool{}
 
-	for _, file := range l.Bicep {
-		for _, decl := range file.Decls {
+	for _, entrypoint := range l.Entrypoints {
+		for _, decl := range entrypoint.File.Decls {
 			switch decl.(type) {
 			case *syntax.Param, *syntax.BadDecl:
 				declared[decl.Symbol()] = true
@@ -225,10 +225,19 @@ func (l *loader) checkParameterNames() *diag.Diagnostic {
 	}
 
 	for _, name := range l.Parameters.Keys() {
-		if !declared[name] {
-			return diag.Newf("No file has a parameter %s.", diag.Quote(name)).
-				Suggest(name, slices.Sorted(maps.Keys(declared)))
+		if declared[name] {
+			continue
 		}
+
+		for _, file := range l.Bicep {
+			if _, ok := file.Lookup(name).(*syntax.Param); ok {
+				return diag.Newf("The parameter %s belongs to the module %s. Set it in the params of that module.",
+					diag.Quote(name), diag.Quote(file.Source.Name))
+			}
+		}
+
+		return diag.Newf("No file has a parameter %s.", diag.Quote(name)).
+			Suggest(name, slices.Sorted(maps.Keys(declared)))
 	}
 
 	return nil

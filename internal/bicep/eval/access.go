@@ -22,6 +22,12 @@ func (s *scope) evalAccess(access *syntax.Access) (source.Node, error) {
 		return source.Node{}, ErrUnsupported
 	}
 
+	if access.Safe {
+		if err := s.requireDeployed(access.Base); err != nil {
+			return source.Node{}, err
+		}
+	}
+
 	name := value.Format(key.Value)
 
 	switch decl := s.lookup(access.Base).(type) {

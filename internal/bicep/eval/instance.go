@@ -246,6 +246,7 @@ func (e *Evaluator) openModule(call *Instance) (*Evaluator, *diag.Diagnostic) {
 
 	callee.call, callee.config.Resource = call, e.config.Resource
 	callee.config.Arguments = call.Body().Get("params")
+	callee.config.IgnoreDefaults = e.config.IgnoreDefaults
 
 	return callee, nil
 }
@@ -282,12 +283,41 @@ func (e *Evaluator) evalReference(decl syntax.Decl, body syntax.Expr) (source.No
 	return n, nil
 }
 
+// requireDeployed returns the reason why expr may be null, if it is the symbol of a conditional
+// resource or selects an iteration of one. Otherwise it returns nil.
+func (s *scope) requireDeployed(expr syntax.Expr) error {
+	if access, ok := expr.(*syntax.Access); ok {
+		expr = access.Base
+	}
+
+	resource, ok := s.lookup(expr).(*syntax.Resource)
+	if !ok {
+		return nil
+	}
+
+	for _, instance := range s.instancesOf(resource) {
+		if instance.hasOwnCondition() {
+			return cmp.Or(requireKnown(nodeOf(instance.Condition)), ErrDeployTime)
+		}
+	}
+
+	return nil
+}
+
+// hasOwnCondition reports whether the instance may be left out although its file is deployed.
+func (i *Instance) hasOwnCondition() bool {
+	if i.Parent == nil {
+		return i.Condition != value.Bool(true)
+	}
+
+	return i.Condition != i.Parent.Condition
+}
+
 // reference returns what a reference to the instance evaluates to.
 func (i *Instance) reference() value.Value {
 	// A module that is not deployed is null, so its outputs depend on its own condition.
 	if i.callee != nil {
-		hasOwnCondition := i.Parent == nil || i.Condition != i.Parent.Condition
-		if hasOwnCondition && !value.IsKnown(i.Condition) {
+		if i.hasOwnCondition() && !value.IsKnown(i.Condition) {
 			return value.Derive(value.KindAny, i.Condition)
 		}
 
@@ -303,7 +333,8 @@ func (i *Instance) reference() value.Value {
 	return DeployTime(i.Address)
 }
 
-// Outputs returns an object with the outputs of the file. It is deferred if the file has a syntax error, which may hide one.
+// Outputs returns an object with the outputs of the file. It is deferred if the file has a syntax
+// error, which may hide one.
 func (e *Evaluator) Outputs() source.Node {
 	if len(e.file.Errors) > 0 {
 		return nodeOf(&value.Deferred{Reason: e.file.Errors[0]})

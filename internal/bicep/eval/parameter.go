@@ -19,7 +19,8 @@ import (
 func (e *Evaluator) Arguments() source.Node {
 	arguments := source.NewObject()
 
-	if e.file.Extends {
+	// A statement with a syntax error may have been meant to assign any parameter.
+	if e.file.Extends || len(e.file.Errors) > 0 {
 		arguments.Spread(nodeOf(&value.Deferred{Reason: ErrUnsupported}))
 	}
 
@@ -71,7 +72,7 @@ func (e *Evaluator) evalParam(param *syntax.Param) (source.Node, error) {
 	declared := e.TypeOf(param)
 	n := e.bindParam(param, declared)
 
-	isSecret := e.config.OmitSecure && param.Decorators.Find("secure") != nil
+	isSecret := e.config.OmitSecure && declared.secure
 	if isSecret && !value.IsBlank(n.Value) && Diagnostic(n.Value) == nil {
 		n = deferredParam(param, declared, &SecureParameterError{param.Symbol()})
 	}
@@ -161,6 +162,13 @@ func (t Type) expectation(v value.Value) string {
 
 	if number, ok := v.(value.Number); ok && t.Kind == value.KindNumber && !number.IsInt() {
 		return "an integer"
+	}
+
+	for _, item := range nodeOf(v).Items() {
+		expected := Type{Allowed: t.allowedItems}.expectation(item.Value)
+		if expected != "" && !value.IsNull(item.Value) {
+			return "an array of " + expected
+		}
 	}
 
 	if t.Allowed == nil || v.Kind().IsCollection() || t.Allowed.Has(v) {

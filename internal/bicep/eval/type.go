@@ -12,14 +12,20 @@ import (
 
 // A Type is the outermost level of a declared type.
 type Type struct {
-	// Kind is [value.KindAny] for a type that is imported or derived from another. Bicep's only
-	// numbers are integers.
+	// Kind is [value.KindAny] for a type that is derived from another, or whose file is not
+	// available. Bicep's only numbers are integers.
 	Kind value.Kind
 
 	// Allowed lists the only values of the type, or is nil if any value of the kind is allowed.
 	Allowed value.List
 
 	Nullable bool
+
+	// allowedItems is like Allowed, for the items of an array.
+	allowedItems value.List
+
+	// secure reports whether the type or any part of it is marked @secure().
+	secure bool
 }
 
 var primitiveKinds = map[string]value.Kind{
@@ -30,13 +36,12 @@ var primitiveKinds = map[string]value.Kind{
 	"array":  value.KindArray,
 }
 
-// TypeOf returns the type of a parameter, including its @allowed decorator.
+// TypeOf returns the type of a parameter, including its @allowed and @secure decorators.
 func (e *Evaluator) TypeOf(param *syntax.Param) Type {
-	t := e.typeOf(param.Type)
+	t := e.decoratedType(param.Decorators, param.Type)
 
-	// On an array, the decorator constrains the elements.
 	allowed := param.Decorators.Find("allowed")
-	if allowed == nil || len(allowed.Args) != 1 || t.Kind == value.KindArray {
+	if allowed == nil || len(allowed.Args) != 1 {
 		return t
 	}
 
@@ -47,7 +52,23 @@ func (e *Evaluator) TypeOf(param *syntax.Param) Type {
 		}
 	}
 
+	// On an array, the decorator constrains the items.
+	if t.Kind == value.KindArray {
+		t.Allowed, t.allowedItems = nil, t.Allowed
+	}
+
 	return t
+}
+
+func (e *Evaluator) decoratedType(decorators syntax.Decorators, expr syntax.Type) Type {
+	t := e.typeOf(expr)
+	t.secure = t.secure || decorators.Find("secure") != nil
+
+	return t
+}
+
+func (e *Evaluator) isSecure(member syntax.TypeMember) bool {
+	return e.decoratedType(member.Decorators, member.Type).secure
 }
 
 // EvalType returns the type that a type expression denotes.
@@ -79,16 +100,29 @@ func (e *Evaluator) typeOf(expr syntax.Type) Type {
 
 		return t
 
-	case *syntax.ArrayType, *syntax.TupleType:
-		return Type{Kind: value.KindArray}
+	case *syntax.ArrayType:
+		item := e.typeOf(expr.Item)
+		return Type{Kind: value.KindArray, allowedItems: item.Allowed, secure: item.secure}
+
+	case *syntax.TupleType:
+		return Type{Kind: value.KindArray, secure: slices.ContainsFunc(expr.Items, e.isSecure)}
 	case *syntax.ObjectType:
-		return Type{Kind: value.KindObject}
+		return Type{Kind: value.KindObject, secure: slices.ContainsFunc(expr.Properties, e.isSecure)}
 	default:
 		return Type{}
 	}
 }
 
 func (e *Evaluator) namedType(name string) Type {
+	if from, ok := e.file.Lookup(name).(*syntax.Import); ok && !from.Wildcard {
+		other, _, err := e.resolveImport(from, from.Original, from)
+		if err != nil {
+			return Type{}
+		}
+
+		return other.namedType(from.Original)
+	}
+
 	decl, ok := e.file.Lookup(name).(*syntax.TypeDecl)
 	if !ok {
 		return Type{Kind: primitiveKinds[name]}
@@ -96,7 +130,7 @@ func (e *Evaluator) namedType(name string) Type {
 
 	if _, ok := e.types[decl]; !ok {
 		e.types[decl] = Type{} // ends the recursion of a type that refers to itself
-		e.types[decl] = e.typeOf(decl.Type)
+		e.types[decl] = e.decoratedType(decl.Decorators, decl.Type)
 	}
 
 	return e.types[decl]
@@ -104,7 +138,7 @@ func (e *Evaluator) namedType(name string) Type {
 
 // unionOf returns a type that allows the values of both a and b.
 func unionOf(a, b Type) Type {
-	union := Type{Nullable: a.Nullable || b.Nullable}
+	union := Type{Nullable: a.Nullable || b.Nullable, secure: a.secure || b.secure}
 
 	switch {
 	case a.Kind == value.KindNull:
