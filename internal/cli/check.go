@@ -38,29 +38,26 @@ func runCheck(args []string, stdout, stderr io.Writer) (int, error) {
 		return exitFailure, err
 	}
 
-	ws, r, err := opts.load(stderr)
-	if err != nil {
-		return exitFailure, err
-	}
+	return opts.run(stderr, func(ws *workspace.Workspace, r *reader) (int, error) {
+		report, failure := lint.Run(ws, opts.environments...)
+		if failure != nil {
+			return exitFailure, failure
+		}
 
-	report, failure := lint.Run(ws, opts.environments...)
-	if failure != nil {
-		return exitFailure, failure
-	}
+		findings := slices.DeleteFunc(report.Findings, func(d *diag.Diagnostic) bool { return ignored[d.Rule] })
+		if err := format(stdout, findings, r.byName); err != nil {
+			return exitFailure, err
+		}
 
-	findings := slices.DeleteFunc(report.Findings, func(d *diag.Diagnostic) bool { return ignored[d.Rule] })
-	if err := format(stdout, findings, r.byName); err != nil {
-		return exitFailure, err
-	}
+		r.noteUnused(opts.paths, ws)
+		fmt.Fprintln(stderr, sanitize(summarize(ws, report.Resources, findings)))
 
-	r.noteUnused(opts.paths, ws)
-	fmt.Fprintln(stderr, sanitize(summarize(ws, report.Resources, findings)))
+		if findings.HasErrors() || (opts.strict && len(findings) > 0) {
+			return exitFindings, nil
+		}
 
-	if findings.HasErrors() || (opts.strict && len(findings) > 0) {
-		return exitFindings, nil
-	}
-
-	return exitOK, nil
+		return exitOK, nil
+	})
 }
 
 // parseRules returns the set of rule IDs in comma-separated lists, or an error for an unknown one.

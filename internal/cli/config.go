@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/resourcetype"
@@ -83,7 +84,7 @@ func (c *config) set(key string, setting source.Node) (err error) {
 	case "types":
 		c.types, err = decodeList(setting, checkConfined)
 	case "exclude":
-		c.exclude, err = decodeList(setting, checkLocal)
+		c.exclude, err = decodeList(setting, checkPattern)
 	case "ignore":
 		c.ignore, err = decodeList(setting, checkRule)
 	case "strict":
@@ -157,6 +158,24 @@ func checkLocal(name string) error {
 	}
 
 	return nil
+}
+
+// maxAlternatives is the maximum number of ways to choose from the braces of a pattern. Matching a
+// path tries them all.
+const maxAlternatives = 256
+
+// checkPattern is like [checkLocal], but also rejects a pattern that takes too long to match.
+func checkPattern(pattern string) error {
+	alternatives := 1
+
+	for group := range strings.SplitSeq(pattern, "{") {
+		alternatives *= strings.Count(group, ",") + 1
+		if alternatives > maxAlternatives {
+			return diag.Newf("This pattern has too many alternatives in braces. Split it into several patterns.")
+		}
+	}
+
+	return checkLocal(pattern)
 }
 
 // checkConfined is like [checkLocal], but follows links. It also rejects hidden files, such as

@@ -30,16 +30,25 @@ type reader struct {
 	// byTarget holds the files by their resolved paths, so that overlapping paths yield them once.
 	byTarget map[string]*source.File
 
+	// imports counts the names under which each resolved path has been imported.
+	imports map[string]int
+
 	roots    []string // the directories that imports may reach
 	excluded []string // paths and patterns, relative to the working directory
 	stderr   io.Writer
+	watchdog watchdog // funded with each file that is read
 }
 
 // readPaths reads the given files, and the files below the given directories that are not excluded.
 // It returns an error if one of the paths itself is unreadable, and only writes a note to stderr if
 // something below it is.
 func readPaths(paths, excluded []string, stderr io.Writer) (*reader, error) {
-	r := &reader{byName: map[string]*source.File{}, byTarget: map[string]*source.File{}, stderr: stderr}
+	r := &reader{
+		byName:   map[string]*source.File{},
+		byTarget: map[string]*source.File{},
+		imports:  map[string]int{},
+		stderr:   stderr,
+	}
 
 	for _, pattern := range excluded {
 		r.excluded = append(r.excluded, relativePath(".", pattern))
@@ -123,6 +132,7 @@ func (r *reader) addFile(name, target string) error {
 
 	r.files = append(r.files, file)
 	r.byName[file.Name], r.byTarget[target] = file, file
+	r.watchdog.fund(file)
 
 	return nil
 }
@@ -197,6 +207,10 @@ func (r *reader) open(name string) (*source.File, error) {
 	return r.byName[name], err
 }
 
+// maxNames is the maximum number of names under which a file is imported. A few links to a parent
+// directory give it millions, and each would add to the budget of Bicep.
+const maxNames = 100
+
 func (r *reader) openBelow(root, name string) (*source.File, error) {
 	for relative := relativePath(root, name); relative != "."; relative = path.Dir(relative) {
 		if r.isExcluded(filepath.Join(root, relative)) {
@@ -204,7 +218,26 @@ func (r *reader) openBelow(root, name string) (*source.File, error) {
 		}
 	}
 
-	return readBelow(root, name)
+	file, err := readBelow(root, name)
+	if err != nil {
+		return nil, err
+	}
+
+	target, err := resolve(name)
+	if err != nil {
+		return nil, readError(name, err)
+	}
+
+	r.imports[target]++
+
+	switch names := r.imports[target]; {
+	case names > maxNames:
+		return nil, diag.Newf("Links give it more than %d names. Refer to it by its real path.", maxNames)
+	case names == 1:
+		r.watchdog.fund(file)
+	}
+
+	return file, nil
 }
 
 // readTypes returns the manifests at the given paths, or an error for a path that has none.

@@ -81,45 +81,55 @@ func (o *options) parse(flags *flag.FlagSet, args []string) error {
 	return configErr
 }
 
-// load loads the workspace that the options describe, and returns it with the reader of its files.
-// Notes about skipped files go to stderr.
-func (o *options) load(stderr io.Writer) (*workspace.Workspace, *reader, error) {
+// run loads the workspace that the options describe, and calls command with it and the
+// reader of its files, both under a [watchdog]. It returns the exit status, or the reason why the
+// command could not run. Notes about skipped files go to stderr.
+func (o *options) run(stderr io.Writer, command func(*workspace.Workspace, *reader) (int, error)) (int, error) {
 	parameters, err := parseParameters(o.parameterArgs)
 	if err != nil {
-		return nil, nil, err
+		return exitFailure, err
 	}
 
-	modules, err := o.readModules()
+	locations, err := o.moduleLocations()
 	if err != nil {
-		return nil, nil, err
+		return exitFailure, err
 	}
 
 	types, err := readTypes(o.types, o.exclude, stderr)
 	if err != nil {
-		return nil, nil, err
+		return exitFailure, err
 	}
 
 	r, err := readPaths(o.paths, slices.Concat(o.exclude, o.types), stderr)
 	if err != nil {
-		return nil, nil, err
+		return exitFailure, err
 	}
+
+	r.watchdog.fund(types...)
 
 	// The configuration describes the whole working directory, and not just a part of it.
 	isPartial := !slices.Contains(o.paths, ".")
 
-	ws, invalid := workspace.Load(r.files, workspace.Options{
-		Parameters:         parameters,
-		OmitSecure:         true,
-		Modules:            modules,
-		AllowUnusedModules: isPartial && len(o.moduleArgs) == 0,
-		Types:              types,
-		Open:               r.open,
-	})
-	if invalid != nil {
-		return nil, nil, invalid
-	}
+	return r.watchdog.run(func() (int, error) {
+		modules, err := readModules(locations, &r.watchdog)
+		if err != nil {
+			return exitFailure, err
+		}
 
-	return ws, r, nil
+		ws, invalid := workspace.Load(r.files, workspace.Options{
+			Parameters:         parameters,
+			OmitSecure:         true,
+			Modules:            modules,
+			AllowUnusedModules: isPartial && len(o.moduleArgs) == 0,
+			Types:              types,
+			Open:               r.open,
+		})
+		if invalid != nil {
+			return exitFailure, invalid
+		}
+
+		return command(ws, r)
+	})
 }
 
 var parameterName = regexp.MustCompile(`^\w+$`)
@@ -141,8 +151,9 @@ func parseParameters(args []string) (value.Map, error) {
 	return parameters, nil
 }
 
-// readModules returns the modules by source. A flag takes precedence over the configuration.
-func (o *options) readModules() (map[string]*module.Module, error) {
+// moduleLocations returns the paths of the modules by source. A flag takes precedence over the
+// configuration.
+func (o *options) moduleLocations() (map[string]string, error) {
 	locations := map[string]string{}
 	maps.Copy(locations, o.modules)
 
@@ -155,6 +166,11 @@ func (o *options) readModules() (map[string]*module.Module, error) {
 		locations[arg[:separator]] = arg[separator+1:]
 	}
 
+	return locations, nil
+}
+
+// readModules returns the modules at the given paths by source, and funds w with their files.
+func readModules(locations map[string]string, w *watchdog) (map[string]*module.Module, error) {
 	modules := map[string]*module.Module{}
 
 	for _, address := range slices.Sorted(maps.Keys(locations)) {
@@ -162,6 +178,8 @@ func (o *options) readModules() (map[string]*module.Module, error) {
 		if err != nil {
 			return nil, err
 		}
+
+		w.fund(files...)
 
 		m, invalid := module.Parse(files)
 		if invalid != nil {

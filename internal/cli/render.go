@@ -10,6 +10,7 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/render"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/workspace"
 )
 
 // encoders holds the output formats of the render command by name.
@@ -37,27 +38,26 @@ func runRender(args []string, stdout, stderr io.Writer) (int, error) {
 		return exitFailure, err
 	}
 
-	ws, r, err := opts.load(stderr)
-	if err != nil {
-		return exitFailure, err
-	}
+	target := render.Options{Environment: cmp.Or(opts.environments...), ResourceGroup: *group}
 
-	result := render.Application(ws, render.Options{Environment: cmp.Or(opts.environments...), ResourceGroup: *group})
-	r.noteUnused(opts.paths, ws)
+	return opts.run(stderr, func(ws *workspace.Workspace, r *reader) (int, error) {
+		result := render.Application(ws, target)
+		r.noteUnused(opts.paths, ws)
 
-	// A result with default values must not pass for one with those of a parameter file.
-	for _, unused := range ws.UnusedParameterFiles() {
-		r.note(unused.Range.File + ": " + unused.Text())
-	}
+		// A result with default values must not pass for one with those of a parameter file.
+		for _, unused := range ws.UnusedParameterFiles() {
+			r.note(unused.Range.File + ": " + unused.Text())
+		}
 
-	switch {
-	case len(result.Mistakes) > 0:
-		return exitFindings, formatText(stderr, result.Errors(), r.byName)
-	case len(result.Obstacles) > 0:
-		return exitFailure, formatText(stderr, result.Errors(), r.byName)
-	default:
-		return exitOK, encode(stdout, withPlaceholders(result.Calls))
-	}
+		switch {
+		case len(result.Mistakes) > 0:
+			return exitFindings, formatText(stderr, result.Errors(), r.byName)
+		case len(result.Obstacles) > 0:
+			return exitFailure, formatText(stderr, result.Errors(), r.byName)
+		default:
+			return exitOK, encode(stdout, withPlaceholders(result.Calls))
+		}
+	})
 }
 
 // withPlaceholders replaces each deferred value in v with its source code.
