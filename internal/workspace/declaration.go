@@ -105,11 +105,14 @@ func (l *loader) loadBicep(entrypoint *Entrypoint) {
 	evaluator := eval.New(entrypoint.File, config)
 	l.report(evaluator.Errors()...)
 
+	instances := evaluator.Instances()
+
 	copies := map[*syntax.Resource]int{}
-
-	for _, instance := range evaluator.Instances() {
+	for _, instance := range instances {
 		copies[instance.Resource]++
+	}
 
+	for _, instance := range instances {
 		switch {
 		case instance.Resource == nil:
 		case IsPlatformType(instance.Resource.Type.Name) && copies[instance.Resource] > maxCopies:

@@ -154,10 +154,21 @@ func (w *Workspace) HasRecipe(resourceType string) bool {
 // foreignType matches the resource types of Azure, AWS and Kubernetes.
 var foreignType = regexp.MustCompile(`^(?i:Microsoft\.|AWS\.)|^[a-z0-9.-]*(?:/|$)`)
 
+// azurePartners lists, in lower case, the namespaces of Azure that do not start with "Microsoft.".
+// Nothing else tells them from those of custom Radius types.
+var azurePartners = []string{
+	"arizeai.observabilityeval", "astronomer.astro", "commvault.contentstore", "dell.storage",
+	"dynatrace.observability", "github.network", "informatica.datamanagement", "lambdatest.hyperexecute",
+	"mongodb.atlas", "napster.companionapi", "newrelic.observability", "nginx.nginxplus", "oracle.database",
+	"paloaltonetworks.cloudngfw", "pinecone.vectordb", "purestorage.block", "qumulo.storage", "sendgrid.email",
+	"splitio.experimentation",
+}
+
 // IsForeignType reports whether a resource type belongs to Azure, AWS or Kubernetes rather than to
 // Radius.
 func (w *Workspace) IsForeignType(name string) bool {
-	return !w.isKnownType(name) && foreignType.MatchString(name)
+	namespace, _, _ := strings.Cut(strings.ToLower(name), "/")
+	return !w.isKnownType(name) && (foreignType.MatchString(name) || slices.Contains(azurePartners, namespace))
 }
 
 // RecipeTypes returns the sorted types for which any pack has a recipe. The caller must not modify

@@ -37,10 +37,15 @@ type openString struct {
 
 const multilineQuote = "'''"
 
+// maxLineTokens is the maximum number of tokens on a line. A token takes far more memory than its
+// source code.
+const maxLineTokens = 100_000
+
 // lex returns the tokens of a file, ending with tokenEOF, and [File.Disabled].
 func lex(file *source.File) ([]token, map[int][]string) {
 	l := &lexer{file: file}
 	directives := map[int][]string{}
+	lineStart := 0 // the index of the first token of the line
 
 	for {
 		newline, disabled := l.skipTrivia()
@@ -50,7 +55,16 @@ func lex(file *source.File) ([]token, map[int][]string) {
 			directives[file.Pos(start).Line] = disabled
 		}
 
+		if newline {
+			lineStart = len(l.tokens)
+		}
+
 		t := l.scan()
+		if len(l.tokens)-lineStart == maxLineTokens {
+			l.skipLine()
+			t = token{kind: tokenIllegal, err: l.errorf(start, 0, "This line is too long. Split it into several.")}
+		}
+
 		t.start, t.end = start, l.offset
 		t.text = file.Text[start:l.offset]
 		t.startsLine = newline
