@@ -129,3 +129,16 @@ func TestStartsWithStatement(t *testing.T) {
 		}
 	}
 }
+
+func TestParseResumesAfterHugeLine(t *testing.T) {
+	code := "var a = [" + strings.Repeat("1,", 100_000) + "]\nvar b = 2\n"
+	file := syntax.Parse(source.NewFile("main.bicep", code))
+
+	if len(file.Errors) != 1 || !strings.Contains(file.Errors[0].Text(), "line is too long") {
+		t.Errorf("errors = %v, want one about the length of the line", file.Errors)
+	}
+
+	if file.Lookup("b") == nil {
+		t.Error("the next line was not parsed")
+	}
+}
