@@ -195,7 +195,8 @@ func checkConfined(name string) error {
 		return diag.Newf("The path %s does not lead to a file or directory within the working directory. "+
 			"Pass it on the command line.", diag.Quote(name))
 	case !info.IsDir() && isHiddenPath(target):
-		return diag.Newf("The file %s is hidden. Name its directory, or pass it on the command line.", diag.Quote(name))
+		return diag.Newf("The file %s is hidden. "+
+			"Specify its directory, or pass the file on the command line.", diag.Quote(name))
 	default:
 		return nil
 	}

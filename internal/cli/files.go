@@ -150,7 +150,7 @@ func (r *reader) checkLink(name string) error {
 		}
 	}
 
-	return diag.Newf("The link %s was not followed. To read it, add it to the paths.",
+	return diag.Newf("The link %s was not followed. To read its target, pass the link as an argument.",
 		diag.Quote(filepath.ToSlash(name)))
 }
 
@@ -214,7 +214,7 @@ const maxNames = 100
 func (r *reader) openBelow(root, name string) (*source.File, error) {
 	for relative := relativePath(root, name); relative != "."; relative = path.Dir(relative) {
 		if r.isExcluded(filepath.Join(root, relative)) {
-			return nil, diag.Newf("It is excluded: remove the exclusion, or add the file to the paths.")
+			return nil, diag.Newf("The file is excluded. Remove the exclusion, or pass the file as an argument.")
 		}
 	}
 
@@ -252,7 +252,7 @@ func readTypes(paths, excluded []string, stderr io.Writer) ([]*source.File, erro
 
 		found := slices.DeleteFunc(r.files, func(file *source.File) bool { return !resourcetype.IsManifest(file) })
 		if len(found) == 0 {
-			return nil, diag.Newf("There is no manifest of a resource type at %s.", diag.Quote(name))
+			return nil, diag.Newf("There is no resource type manifest at %s.", diag.Quote(name))
 		}
 
 		// The first definition of a type is used, and copies for tests tend to lie deeper.
@@ -299,7 +299,7 @@ func readModuleFiles(location string) ([]*source.File, error) {
 
 	if len(files) == 0 {
 		return nil, diag.Newf("The directory %s has no Terraform files, main.bicep, main.json or single Bicep file. "+
-			"Name the file of the module.", diag.Quote(location))
+			"Specify the module's file instead.", diag.Quote(location))
 	}
 
 	return files, nil

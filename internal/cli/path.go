@@ -42,11 +42,12 @@ func readBelow(directory, name string) (*source.File, error) {
 
 	switch {
 	case isHiddenPath(relativePath(directory, name)) || isHiddenPath(target):
-		return nil, diag.Newf("Its path is hidden: rename it, or add the hidden directory to the paths.")
+		return nil, diag.Newf("The file has a hidden path. " +
+			"Rename the file, or pass the hidden directory as an argument.")
 	case errors.Is(err, fs.ErrNotExist):
 		return nil, fs.ErrNotExist
 	case err != nil || !info.Mode().IsRegular():
-		return nil, diag.Newf("It must be a regular file, and no link may lead out of %s.", diag.Quote(directory))
+		return nil, diag.Newf("The path must be a regular file, and must not link outside %s.", diag.Quote(directory))
 	}
 
 	root, err := os.OpenRoot(directory)

@@ -30,7 +30,7 @@ func runRender(args []string, stdout, stderr io.Writer) (int, error) {
 	}
 
 	if len(opts.environments) > 1 {
-		return exitFailure, diag.Newf("The command render shows one deployment. Pass -environment only once.")
+		return exitFailure, diag.Newf("The render command shows one deployment. Pass -environment only once.")
 	}
 
 	encode, err := chooseFormat(*formatName, encoders)

@@ -62,7 +62,7 @@ func literalConditionWarning(e paramresolver.Expression, literal, sibling paramr
 		operand = comparison.Left.Span().Of(e.Source)
 	}
 
-	return e.Warnf(span, "%s alone is always %t. Compare something with it: %s == %[1]s.",
+	return e.Warnf(span, "%s alone is always %t. Write a full comparison: %s == %[1]s.",
 		span.Of(e.Source), truth, operand)
 }
 

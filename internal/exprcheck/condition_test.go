@@ -13,7 +13,7 @@ func TestConstantConditions(t *testing.T) {
 	runWarningTests(t, exprcheck.ConstantConditions, []warningTest{
 		{
 			`{{context.resource.properties.size == "S" || ⟦"M"⟧ ? 1 : 2}}`,
-			`"M" alone is always true. Compare something with it: context.resource.properties.size == "M".`,
+			`"M" alone is always true. Write a full comparison: context.resource.properties.size == "M".`,
 		},
 		{
 			`{{⟦!context.resource.properties.size == "S"⟧}}`,

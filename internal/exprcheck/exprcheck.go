@@ -58,7 +58,7 @@ func ExpressionsInKey(key paramresolver.Template) diag.Diagnostics {
 	var diags diag.Diagnostics
 	for _, e := range key.Expressions {
 		diags = append(diags, e.Warnf(value.SpanOf(e.Source),
-			"An expression in a key is not evaluated. Write out the key."))
+			"An expression in a key is not evaluated. Use a literal key."))
 	}
 
 	return diags

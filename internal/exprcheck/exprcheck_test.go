@@ -79,8 +79,8 @@ func TestAllAcceptsOtherLanguages(t *testing.T) {
 
 func TestAllChecksNestedKeysAndStrings(t *testing.T) {
 	parameters := fixture.Value(t, `{"names": [1, "context.resource.name"], "tags": {"{{context.aws.region}}": 1}}`)
-	want := `warning: names[1]: This text is not evaluated. Write {{context.resource.name}}.
-warning: tags["{{context.aws.region}}"]: An expression in a key is not evaluated. Write out the key.
+	want := `warning: names[1]: This string is not evaluated. Write {{context.resource.name}}.
+warning: tags["{{context.aws.region}}"]: An expression in a key is not evaluated. Use a literal key.
 `
 
 	if diff := cmp.Diff(want, fixture.Lines(exprcheck.All(parameters)...)); diff != "" {

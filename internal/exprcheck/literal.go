@@ -47,7 +47,8 @@ func checkQuoted(e paramresolver.Expression, literal *paramresolver.Literal) *di
 	// The literal runs from one expression into the next.
 	if strings.Contains(string(text[:nested[0].Offset]), "}}") {
 		return e.Warnf(span,
-			"A double quote is missing, or there is one too many. A string has one at each end, and none inside.")
+			"A double quote is missing, or there is one too many. "+
+				"Strings must start and end with a double quote, and cannot contain one.")
 	}
 
 	return e.Warnf(span, "An expression inside a string literal is not evaluated. "+
@@ -80,13 +81,14 @@ func checkOperand(e paramresolver.Expression, operand paramresolver.Node) *diag.
 	span := operand.Span()
 
 	if isPaddedString(operand) {
-		return e.Warnf(span, "This string begins or ends with a space, "+
-			"and equals only a string that does so too. Remove the space.")
+		return e.Warnf(span, "This string begins or ends with a space, so values without that space do not match. "+
+			"Remove the space.")
 	}
 
 	number, ok := paramresolver.LiteralValue(operand).(value.Number)
 	if ok && value.Format(number) != span.Of(e.Source) {
-		return e.Warnf(span, "The number %s equals the string %q, not %[1]q. To compare with that, write it in quotes.",
+		return e.Warnf(span, "The number %s equals the string %q, not %[1]q. "+
+			"To match the string as written, put the number in double quotes.",
 			span.Of(e.Source), value.Format(number))
 	}
 

@@ -13,7 +13,8 @@ func TestQuotedExpressions(t *testing.T) {
 	runWarningTests(t, exprcheck.QuotedExpressions, []warningTest{
 		{
 			`⟦{{context.resource.properties.size == "S ? 1 : 2}}⟧ p {{context.resource.properties.size == M" ? 1 : 2}}`,
-			"A double quote is missing, or there is one too many. A string has one at each end, and none inside.",
+			"A double quote is missing, or there is one too many. " +
+				"Strings must start and end with a double quote, and cannot contain one.",
 		},
 		{
 			`{{context.resource.properties.size == null ? "⟦{{context.resource.name}}⟧" : 1}}`,
@@ -31,11 +32,12 @@ func TestSuspiciousLiterals(t *testing.T) {
 	runWarningTests(t, exprcheck.SuspiciousLiterals, []warningTest{
 		{
 			`{{context.resource.properties.size == ⟦"S "⟧ ? 1 : 2}}`,
-			"This string begins or ends with a space, and equals only a string that does so too. Remove the space.",
+			"This string begins or ends with a space, so values without that space do not match. Remove the space.",
 		},
 		{
 			"{{context.resource.properties.version == ⟦8.0⟧ ? 1 : 2}}",
-			`The number 8.0 equals the string "8", not "8.0". To compare with that, write it in quotes.`,
+			`The number 8.0 equals the string "8", not "8.0". ` +
+				"To match the string as written, put the number in double quotes.",
 		},
 	})
 }

@@ -21,7 +21,7 @@ var bracedName = regexp.MustCompile(`(\{+)[\s!(]*([\pL\pN_.-]*)(?:\s*\}+)?`)
 func Lookalikes(t paramresolver.Template) diag.Diagnostics {
 	if paramresolver.IsValidPath(t.Text) {
 		all := value.SpanOf(t.Text)
-		return diag.Diagnostics{warnf(t, all, all, "This text is not evaluated. Write {{%s}}.", t.Text)}
+		return diag.Diagnostics{warnf(t, all, all, "This string is not evaluated. Write {{%s}}.", t.Text)}
 	}
 
 	var diags diag.Diagnostics
@@ -65,7 +65,7 @@ func checkPlainText(t paramresolver.Template, span value.Span) diag.Diagnostics 
 
 		if advice := adviceFor(braces, name); advice != "" {
 			lookalike := value.Span{Start: match[0], End: match[1]}.Shift(span.Start)
-			diags = append(diags, warnf(t, lookalike, lookalike, "This text is not evaluated. %s", advice))
+			diags = append(diags, warnf(t, lookalike, lookalike, "This string is not evaluated. %s", advice))
 		}
 	}
 
@@ -85,7 +85,7 @@ func adviceFor(braces, name string) string {
 	case strings.HasPrefix(name, ".") && paramresolver.IsValidPath(name[1:]):
 		return fmt.Sprintf("Remove the dot before %s.", name[1:])
 	case braces == "{" && paramresolver.IsValidPath(name):
-		return "An expression has two braces on each side."
+		return "Use two braces on each side of an expression."
 	case braces == "{":
 		return ""
 	case name == "context":
@@ -108,13 +108,13 @@ func checkDelimiters(t paramresolver.Template, expression value.Span) diag.Diagn
 	if strings.HasPrefix(after, "}") && !strings.Contains(before, "{") {
 		brace := value.SpanOf("}").Shift(expression.End)
 		diags = append(diags, warnf(t, value.Span{Start: expression.Start, End: brace.End}, brace,
-			"The third brace stays in the result. Remove it."))
+			"The third brace stays in the result. Remove the extra brace."))
 	}
 
 	if strings.HasSuffix(before, "$") {
 		dollar := value.SpanOf("$").Shift(expression.Start - 1)
 		diags = append(diags, warnf(t, value.Span{Start: dollar.Start, End: expression.End}, dollar,
-			"The dollar sign before this expression stays in the result. Remove it."))
+			"The dollar sign before this expression stays in the result. Remove the dollar sign."))
 	}
 
 	return diags

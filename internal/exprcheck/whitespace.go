@@ -31,7 +31,7 @@ func SurroundingWhitespace(t paramresolver.Template) diag.Diagnostics {
 		if single {
 			branches := paramresolver.Branches(e.Root)
 			if i := slices.IndexFunc(branches, isPaddedString); i >= 0 {
-				warning := e.Warnf(branches[i].Span(), "The result begins or ends with a space. Remove it.")
+				warning := e.Warnf(branches[i].Span(), "The result begins or ends with a space. Remove the space.")
 				return diag.Diagnostics{warning}
 			}
 
@@ -56,10 +56,10 @@ func SurroundingWhitespace(t paramresolver.Template) diag.Diagnostics {
 
 func whitespaceWarning(e paramresolver.Expression, span value.Span, whitespace, side string) *diag.Diagnostic {
 	if !strings.Contains(whitespace, "\n") {
-		return e.Warnf(span, "The result keeps the space %s this expression. Remove it.", side)
+		return e.Warnf(span, "The result keeps the space %s this expression. Remove the space.", side)
 	}
 
-	d := e.Warnf(span, "The result keeps the line break %s this expression. Remove it.", side)
+	d := e.Warnf(span, "The result keeps the line break %s this expression. Remove the line break.", side)
 	d.Cause = ErrLineBreak
 
 	return d

@@ -15,11 +15,11 @@ func TestSurroundingWhitespace(t *testing.T) {
 	runWarningTests(t, exprcheck.SurroundingWhitespace, []warningTest{
 		{
 			`{{context.resource.properties.size == "S" ? ⟦"small "⟧ : "large"}}`,
-			"The result begins or ends with a space. Remove it.",
+			"The result begins or ends with a space. Remove the space.",
 		},
 		{
 			` ⟦{{⟧context.resource.properties.size == "S" ? "small" : "large"}}`,
-			"The result keeps the space before this expression. Remove it.",
+			"The result keeps the space before this expression. Remove the space.",
 		},
 	})
 }

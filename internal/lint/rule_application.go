@@ -16,14 +16,16 @@ func init() {
 		&Rule{
 			ID:       "invalid-resource",
 			Severity: diag.Error,
-			Doc:      "A resource of an application does not match its type, or has no recipe.",
-			Causes:   []error{render.ErrInvalidResource},
+			Doc: "A resource of an application does not match the schema of its type, or has no recipe, " +
+				"so the deployment fails.",
+			Causes: []error{render.ErrInvalidResource},
 		},
 		&Rule{
 			ID:       "recipe-fails",
 			Severity: diag.Error,
 			Doc: "A recipe parameter cannot be resolved for one resource of an application, " +
-				"usually because the resource lacks a property or a connection that the recipe reads.",
+				"usually because the resource lacks a property or a connection that the recipe reads. " +
+				"The deployment of that resource fails.",
 			Causes:  []error{render.ErrRecipeFails},
 			Symptom: true,
 		},
@@ -44,8 +46,8 @@ func init() {
 		&Rule{
 			ID:       "no-recipe",
 			Severity: diag.Warning,
-			Doc: "No environment in the files has a recipe for a resource, so the application can be deployed " +
-				"only elsewhere.",
+			Doc: "No environment in the files has a recipe for a resource, " +
+				"so the application cannot be deployed to any of those environments.",
 			Causes: []error{render.ErrNoRecipe},
 		},
 		&Rule{
@@ -58,8 +60,8 @@ func init() {
 		&Rule{
 			ID:       "invalid-parameter",
 			Severity: diag.Error,
-			Doc: "The value that an option, a parameter file or a module call passes for a Bicep parameter has " +
-				"the wrong type, or is not one of the allowed values.",
+			Doc: "The value that an option, a parameter file or a module call passes for a Bicep parameter has the " +
+				"wrong type, or is not one of the allowed values, so the deployment is rejected.",
 			Causes: []error{eval.ErrInvalidParameter},
 		},
 		&Rule{

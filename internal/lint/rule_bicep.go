@@ -37,15 +37,17 @@ func init() {
 		&Rule{
 			ID:       "not-evaluated",
 			Severity: diag.Warning,
-			Doc: "A recipe or an expression is not checked, because it depends on a Bicep parameter " +
-				"without a value, a file that was not passed, or a function that is not evaluated.",
+			Doc: "A recipe or an expression is not checked, because it depends on a Bicep parameter without a value, " +
+				"a file that was not passed, or a function that is not evaluated. " +
+				"Mistakes in that code go unnoticed until deployment.",
 			Causes: []error{eval.ErrSkipped},
 			Run:    checkBlockedExpressions,
 		},
 		&Rule{
 			ID:       "too-complex",
 			Severity: diag.Error,
-			Doc: "A file takes far more steps, nesting or memory than its size accounts for, so it is not checked. " +
+			Doc: "A file is not checked, because it exceeds the limit on evaluation steps, " +
+				"nesting or memory for a file of its size. " +
 				"The limit keeps an untrusted file from exhausting the machine.",
 			Causes: []error{source.ErrTooComplex},
 		},
@@ -73,7 +75,8 @@ func findLostInterpolation(t *template) *value.Span {
 func checkLostInterpolations(pass *Pass) {
 	for _, t := range pass.templates {
 		if span := t.lostInterpolation; span != nil {
-			pass.reportf(t.at(*span), "Bicep does not interpolate %s in three quotes. Begin the string with $'''.",
+			pass.reportf(t.at(*span), "Bicep does not interpolate %s in a multi-line string. "+
+				"Begin the string with $'''.",
 				span.Of(t.Text))
 		}
 	}
@@ -88,7 +91,7 @@ func checkBlockedExpressions(pass *Pass) {
 		for _, e := range t.Expressions {
 			if gap, blocked := t.BlockingGap(e); blocked {
 				pass.reportf(t.atWithin(e, gap), "This expression is not checked, because %s has no value. "+
-					`Pass one or, if it is a string, put it in double quotes: "%[1]s".`, gap.Of(e.Source))
+					`Pass a value or, for a string, add double quotes: "%[1]s".`, gap.Of(e.Source))
 			}
 		}
 	}

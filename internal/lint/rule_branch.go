@@ -24,15 +24,17 @@ func init() {
 		&Rule{
 			ID:       "unreachable-branch",
 			Severity: diag.Warning,
-			Doc:      "No resource selects a branch of a conditional expression.",
-			Run:      eachExpression(checkReachable),
-			PerType:  true,
+			Doc: "A branch of a conditional expression is never selected. " +
+				"This usually means that a condition is incorrect, so some resources get an unintended result.",
+			Run:     eachExpression(checkReachable),
+			PerType: true,
 		},
 		&Rule{
 			ID:       "enum-fallthrough",
 			Severity: diag.Warning,
-			Doc: "Two members of an `enum` fall through to the last branch, and one was probably forgotten: " +
-				"the result names only the other, or conditions name all the rest of a long `enum`.",
+			Doc: "Two members of an `enum` fall through to the last branch, and one probably needs its own result. " +
+				"The rule applies if the last result mentions only one of the two, " +
+				"or if the conditions test every other member of a long `enum`.",
 			Run: eachExpression(checkFallthrough),
 		},
 		&Rule{
@@ -66,7 +68,7 @@ func checkReachable(pass *Pass, e *expression) {
 		}
 
 		pass.reportf(e.at(branch.Span()),
-			"The result %s is never used: at this point, %s is %s true. Remove it, or correct the condition.",
+			"The result %s is never used: at this point, %s is %s true. Remove the branch, or correct the condition.",
 			abbreviate(e.code(branch)), abbreviate(e.code(ternary.Condition)), howOften)
 	}
 
@@ -169,8 +171,9 @@ func checkHiddenDefaults(pass *Pass, e *expression) {
 
 			object := v.Property.FirstOptional(a.Properties)
 
-			pass.reportf(e.at(v.Path.Span()), "A resource without %s gets %s, and not %s: "+
-				"the default of %s applies only inside that object. Test for it too: %s.%s == null.",
+			pass.reportf(e.at(v.Path.Span()), "A resource without %s gets %s instead of %s, "+
+				"because the default of %s applies only if that object is set. "+
+				"Also test for the missing object: %s.%s == null.",
 				diag.Quote(object), quoteResult(actual), quoteResult(intended), shortName(v.Path),
 				recipecontext.PropertiesPath, object)
 

@@ -29,15 +29,17 @@ func init() {
 		&Rule{
 			ID:       "never-equal",
 			Severity: diag.Error,
-			Doc:      "A path is compared with a value that it cannot have, such as one that is not in its `enum`.",
-			Run:      checkNeverEqual,
-			PerType:  true,
+			Doc: "A path is compared with a value that it cannot have, such as one that is not in its `enum`. " +
+				"The comparison has the same result for every resource.",
+			Run:     checkNeverEqual,
+			PerType: true,
 		},
 		&Rule{
 			ID:       "never-null",
 			Severity: diag.Warning,
-			Doc: "A path is compared with `null` but always has a value: a property that is required or has " +
-				"a default, or `context.application.name`, which is an empty string without an application.",
+			Doc: "A path is compared with `null` but always has a value: a property that is required or has a " +
+				"default, or `context.application.name`, which is an empty string without an application. " +
+				"The branch for `null` is never used.",
 			Run:        eachExpression(checkNeverNull),
 			Supersedes: branchRules,
 			PerType:    true,

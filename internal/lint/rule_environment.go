@@ -18,8 +18,8 @@ func init() {
 		&Rule{
 			ID:       "unknown-pack",
 			Severity: diag.Warning,
-			Doc: "An environment lists a recipe pack that is not in the files, and whose name is almost that " +
-				"of one that is.",
+			Doc: "An environment lists a recipe pack that is not in the files, but a pack with a similar name is. " +
+				"If the name is misspelled, the environment does not get the pack's recipes.",
 			Causes: []error{workspace.ErrUnknownPack},
 		},
 		&Rule{
@@ -60,7 +60,7 @@ func checkSharedNamespaces(pass *Pass) {
 		key := claim{e.Entrypoint, namespace}
 		if owner := owners[key]; owner != nil && owner.Name != e.Name {
 			pass.reportf(atKey(n), "The environment %s has this namespace already, and Radius allows only one "+
-				"environment per namespace. Choose another.", diag.Quote(owner.Name))
+				"environment per namespace. Choose a different namespace.", diag.Quote(owner.Name))
 
 			continue
 		}

@@ -17,54 +17,59 @@ func init() {
 		&Rule{
 			ID:       "malformed",
 			Severity: diag.Error,
-			Doc:      "An expression has a syntax error, or exceeds 4,096 bytes or 64 levels of nesting.",
-			Run:      checkMalformed,
+			Doc: "An expression has a syntax error, or exceeds 4,096 bytes or 64 levels of nesting, " +
+				"so Radius cannot resolve the parameter.",
+			Run: checkMalformed,
 		},
 		&Rule{
-			ID:         "constant-condition",
-			Severity:   diag.Warning,
-			Doc:        "A condition is always true or always false, as in `size == \"S\" || \"M\"`.",
+			ID:       "constant-condition",
+			Severity: diag.Warning,
+			Doc: "A condition is always true or always false, as in `size == \"S\" || \"M\"`, " +
+				"so the condition does not test the resource.",
 			Run:        fromCheck(exprcheck.ConstantConditions, nil),
 			Supersedes: branchRules,
 		},
 		&Rule{
 			ID:       "suspicious-literal",
 			Severity: diag.Warning,
-			Doc: "A value is compared with a string that begins or ends with a space, " +
-				"or with a number such as `8.0`, whose string form is `\"8\"`.",
+			Doc: "A value is compared with a string that begins or ends with a space, or with a number such as " +
+				"`8.0`, whose string form is `\"8\"`. The comparison is unlikely to match the intended value.",
 			Run: fromCheck(exprcheck.SuspiciousLiterals, isComparedWithNumber),
 		},
 		&Rule{
 			ID:       "expression-in-literal",
 			Severity: diag.Warning,
-			Doc: "A string literal in an expression contains a path or an expression, " +
-				"which is not evaluated there.",
+			Doc: "A string literal in an expression contains a path or an expression. " +
+				"Radius does not evaluate the contents of a literal, so the path is not replaced by its value.",
 			Run: fromCheck(exprcheck.QuotedExpressions, nil),
 		},
 		&Rule{
 			ID:       "expression-in-key",
 			Severity: diag.Warning,
-			Doc:      "An object key contains an expression. Radius resolves only values.",
-			Run:      eachRecipe(checkKeys),
+			Doc: "An object key contains an expression. " +
+				"Radius resolves only values, so the module receives the key unchanged.",
+			Run: eachRecipe(checkKeys),
 		},
 		&Rule{
 			ID:       "expression-lookalike",
 			Severity: diag.Warning,
-			Doc: "Text such as `{context.resource.name}` is almost an expression, " +
-				"so the module receives it as is.",
+			Doc: "A string such as `{context.resource.name}` resembles an expression but is not one, " +
+				"so the module receives the string unchanged.",
 			Run: fromCheck(exprcheck.Lookalikes, isInFragment),
 		},
 		&Rule{
 			ID:       "surrounding-whitespace",
 			Severity: diag.Warning,
-			Doc:      "A space or a line break stays at the start or end of a single-line result.",
-			Run:      fromCheck(exprcheck.SurroundingWhitespace, isInFragment),
+			Doc: "A single-line result starts or ends with a space or a line break. " +
+				"Radius does not trim the result, so the module receives the whitespace too.",
+			Run: fromCheck(exprcheck.SurroundingWhitespace, isInFragment),
 		},
 		&Rule{
 			ID:       "needs-radius-0.63",
 			Severity: diag.Warning,
-			Doc:      "An expression reads `context.aws.resourceNameHash`, which Radius 0.62 does not have.",
-			Run:      fromCheck(exprcheck.NewerPaths, nil),
+			Doc: "An expression reads `context.aws.resourceNameHash`, which requires Radius 0.63 or later. " +
+				"On Radius 0.62, the deployment fails. Suppress this rule if you use a later version.",
+			Run: fromCheck(exprcheck.NewerPaths, nil),
 		},
 	)
 }

@@ -24,8 +24,9 @@ func init() {
 		&Rule{
 			ID:       "recipe-field",
 			Severity: diag.Error,
-			Doc:      "A field of a recipe, a recipe pack or an environment is missing, unknown or invalid.",
-			Causes:   []error{workspace.ErrInvalidField},
+			Doc: "A field of a recipe, a recipe pack or an environment is missing, unknown or invalid. " +
+				"Depending on the field, Radius ignores the setting or the deployment fails.",
+			Causes: []error{workspace.ErrInvalidField},
 			Run: inSequence(
 				eachRecipe(checkRecipeFields), eachRecipe(checkKind), eachRecipe(checkSource), checkEnvironmentFields,
 			),
@@ -33,9 +34,10 @@ func init() {
 		&Rule{
 			ID:       "misplaced-key",
 			Severity: diag.Error,
-			Doc:      "A key belongs at another level, such as `outputs` inside `parameters`.",
-			Causes:   []error{workspace.ErrMisplacedKey},
-			Run:      inSequence(eachRecipe(checkRecipeLevels), checkProviderScopes),
+			Doc: "A key is at the wrong level, such as `outputs` inside `parameters`, " +
+				"so it does not have the intended effect.",
+			Causes: []error{workspace.ErrMisplacedKey},
+			Run:    inSequence(eachRecipe(checkRecipeLevels), checkProviderScopes),
 		},
 	)
 }
@@ -75,7 +77,7 @@ func checkRecipeFields(pass *Pass, r *recipe) {
 		case name == "recipeParameters": // see checkRecipeLevels
 
 		case renamedFields[name] != "":
-			pass.reportf(r.atKey(field, nil), "The field %q is called %q now.", name, renamedFields[name])
+			pass.reportf(r.atKey(field, nil), "The field %q was renamed to %q.", name, renamedFields[name])
 
 		case strings.HasSuffix(strings.ToLower(name), "version"):
 			pass.reportf(r.atKey(field, nil), "A recipe has no field %s. The version is part of the source.",
@@ -84,7 +86,7 @@ func checkRecipeFields(pass *Pass, r *recipe) {
 		default:
 			pass.reportf(r.atKey(field, nil), "A recipe has no field %s.", diag.Quote(name)).
 				Suggest(name, slices.Sorted(maps.Keys(recipeFields))).
-				OrAdvise(`If it is for the module, move it into "parameters".`)
+				OrAdvise(`If this is a module input, move it into "parameters".`)
 		}
 	}
 }
@@ -160,10 +162,10 @@ func describeInvalidSource(kind module.Language, address string) string {
 	case address == "":
 		return `The recipe has no "source": the address of a module, such as ` + exampleSource + "."
 	case strings.Contains(address, "{{"):
-		return `Radius resolves expressions in "parameters" only, and takes this "source" as it is.`
+		return `Radius resolves expressions in "parameters" only, not in "source". Use a literal address.`
 	case strings.HasPrefix(address, ".") || strings.HasPrefix(address, "/"):
 		return "Radius cannot read a module from a local path. " +
-			"Publish it to a registry, or for Terraform to a git repository."
+			"Publish the module to a registry or, for Terraform, to a Git repository."
 	case kind == module.Terraform && ociRegistry.MatchString(address):
 		return `This "source" is in a registry of Bicep modules, but the "kind" is "terraform".`
 	case kind == module.Terraform && barePath.MatchString(address):
@@ -177,7 +179,7 @@ func describeInvalidSource(kind module.Language, address string) string {
 	case ociReference.MatchString(reference):
 		return ""
 	case ociReference.MatchString(strings.ToLower(reference)):
-		return "The address of a Bicep module must be in lower case, up to its version."
+		return "The address of a Bicep module must be lowercase, except for its version."
 	default:
 		return `The "source" of a Bicep module must be an address in a registry, such as ` + exampleSource +
 			`, without "br:".`
@@ -255,12 +257,12 @@ func checkRecipeLevels(pass *Pass, r *recipe) {
 
 	if outputs := r.Parameters.Get("outputs"); !r.Outputs().Exists() && namesOnlyProperties(r, outputs) {
 		pass.reportf(r.atKey(outputs, value.PathOf("outputs")),
-			`These "outputs" are a parameter of the module here. Move them out of "parameters", next to it.`)
+			`Inside "parameters", "outputs" is passed to the module as an input. Move "outputs" up one level.`)
 	}
 
 	if nested := r.Parameters.Get("parameters"); nested.IsObject() && !r.PackParameters.Get("parameters").Exists() {
-		pass.reportf(r.atKey(nested, value.PathOf("parameters")), `The module gets one parameter called "parameters". `+
-			"Remove this level: recipeParameters has the parameters right below the type.")
+		pass.reportf(r.atKey(nested, value.PathOf("parameters")), "The module gets one parameter called "+
+			`"parameters". Remove this level: in recipeParameters, the parameters belong directly under the type.`)
 	}
 }
 

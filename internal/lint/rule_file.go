@@ -19,14 +19,16 @@ func init() {
 		&Rule{
 			ID:       "syntax",
 			Severity: diag.Error,
-			Doc:      "A Bicep, YAML or JSON file is not valid. In Bicep, the other statements are still checked.",
-			Causes:   []error{source.ErrSyntax, eval.ErrInvalid},
+			Doc: "A Bicep, YAML or JSON file has a syntax error, so it cannot be deployed. " +
+				"In Bicep, the other statements are still checked.",
+			Causes: []error{source.ErrSyntax, eval.ErrInvalid},
 		},
 		&Rule{
 			ID:       "duplicate",
 			Severity: diag.Error,
 			Doc: "An environment has two recipes for one resource type, or a name refers to two different types, " +
-				"packs or environments that are equally near.",
+				"packs or environments, and neither is closer in the directory tree. " +
+				"The definition to use is ambiguous.",
 			Causes: []error{workspace.ErrDuplicate, resourcetype.ErrDuplicate},
 		},
 		&Rule{
@@ -38,8 +40,9 @@ func init() {
 		&Rule{
 			ID:       "undeclared-required",
 			Severity: diag.Warning,
-			Doc:      "The `required` list of a schema names a property that the schema does not declare.",
-			Causes:   []error{resourcetype.ErrUndeclaredRequired},
+			Doc: "The `required` list of a schema names a property that the schema does not declare. " +
+				"If the name is misspelled, resources must set the misspelled property instead of the intended one.",
+			Causes: []error{resourcetype.ErrUndeclaredRequired},
 		},
 	)
 }

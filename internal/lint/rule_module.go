@@ -24,36 +24,38 @@ func init() {
 		&Rule{
 			ID:       "no-such-input",
 			Severity: diag.Error,
-			Doc:      "A recipe sets a parameter that its module does not declare. Requires the module.",
-			Run:      eachRecipeWithModule(checkInputNames),
+			Doc: "A recipe sets a parameter that its module does not declare, so the deployment fails. " +
+				"This rule requires the module's files.",
+			Run: eachRecipeWithModule(checkInputNames),
 		},
 		&Rule{
 			ID:       "invalid-input",
 			Severity: diag.Error,
 			Doc: "For some resource, a parameter violates a type, a limit, the allowed values or a `validation` " +
-				"block of its module. That requires the module. In any Terraform recipe, the rule also reports an " +
-				"unescaped `${` or `%{` that Terraform fails on.",
+				"block of its module, so the deployment fails. This check requires the module's files. " +
+				"In any Terraform recipe, the rule also reports an unescaped `${` or `%{` that Terraform rejects.",
 			Run: inSequence(eachRecipeWithModule(checkInputValues), eachRecipe(checkTerraformTemplates)),
 		},
 		&Rule{
 			ID:       "input-case",
 			Severity: diag.Warning,
 			Doc: "For some resource, a parameter differs only in case from a value that its Bicep module allows. " +
-				"The deployment engine may reject it. Requires the module.",
+				"The deployment engine may reject the value. This rule requires the module's files.",
 			Run: eachRecipeWithModule(checkInputCase),
 		},
 		&Rule{
 			ID:       "missing-input",
 			Severity: diag.Warning,
-			Doc: "A required input of the module is set neither by the pack nor by the environment that uses it, " +
-				"so a deployment fails unless the developer sets it. Requires the module.",
+			Doc: "Neither the pack nor the environment sets a required input of the module, " +
+				"so the deployment fails unless the developer sets that input. This rule requires the module's files.",
 			Run: eachRecipeWithModule(checkRequiredInputs),
 		},
 		&Rule{
 			ID:       "no-such-output",
 			Severity: diag.Error,
-			Doc:      "A recipe maps an output that its module does not declare. Requires the module.",
-			Run:      eachRecipeWithModule(checkModuleOutputs),
+			Doc: "A recipe maps an output that its module does not declare, so the property cannot be set. " +
+				"This rule requires the module's files.",
+			Run: eachRecipeWithModule(checkModuleOutputs),
 		},
 	)
 }
@@ -152,7 +154,7 @@ func checkTerraformTemplates(pass *Pass, r *recipe) {
 		for label, v := range possibleValues(r, name) {
 			if inner, opening := findFailingTemplate(v); opening != "" {
 				pass.reportf(r.atParameter(name, inner),
-					"%s contains %q, which Terraform evaluates as a template and fails on. Write %q to escape it.",
+					"%s contains %q, which Terraform rejects as an invalid template. Write %q to escape it.",
 					subjectWith(label), opening, opening[:1]+opening)
 
 				break
@@ -238,8 +240,9 @@ func checkRequiredInputs(pass *Pass, r *recipe) {
 	}
 
 	if len(missing) > 0 {
-		pass.reportf(r.atType(), "The module requires %s, which neither pack nor environment sets. "+
-			"Without it, the deployment fails.", diag.QuotedList(missing, "and"))
+		pass.reportf(r.atType(), "The module requires %s, which neither the pack nor the environment sets, "+
+			"so the deployment fails. "+
+			"Set every required input in the recipe's parameters.", diag.QuotedList(missing, "and"))
 	}
 }
 

@@ -21,14 +21,15 @@ func init() {
 			ID:       "no-such-output-property",
 			Severity: diag.Error,
 			Doc: "An output is mapped to a property that the type does not declare or that Radius reserves, " +
-				"or is not the name of a module output. Radius discards it.",
+				"or is not the name of a module output. Radius discards the output.",
 			Run: eachRecipe(checkOutputProperties),
 		},
 		&Rule{
 			ID:       "output-overwrites",
 			Severity: diag.Warning,
-			Doc:      "An output overwrites a property that the developer sets.",
-			Run:      eachRecipe(checkOverwrites),
+			Doc: "An output overwrites a property that the developer sets, " +
+				"so the developer's value is lost after deployment.",
+			Run: eachRecipe(checkOverwrites),
 		},
 		&Rule{
 			ID:       "property-without-output",
@@ -152,9 +153,9 @@ func reportUnmapped(pass *Pass, r *recipe, schema *resourcetype.Schema, path *va
 			continue
 		}
 
-		advice := "If the module has an output for it, add that."
+		advice := "Map a module output to the property."
 		if similar := diag.Closest(name, mapping.Keys()); similar != "" {
-			advice = diag.Quote(similar) + " may be a misspelling of it."
+			advice = diag.Quote(similar) + " may be a misspelling of that name."
 		}
 
 		property := path.Child(name)

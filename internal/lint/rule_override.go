@@ -22,8 +22,8 @@ func init() {
 		&Rule{
 			ID:       "no-such-name",
 			Severity: diag.Error,
-			Doc: "A Bicep file uses a name that is not declared, " +
-				"or an environment has `recipeParameters` for a type without a recipe.",
+			Doc: "A Bicep file uses a name that is not declared, so the file does not compile. " +
+				"The rule also reports `recipeParameters` for a type without a recipe, which Radius ignores.",
 			Causes: []error{eval.ErrUndeclared, workspace.ErrMisspelledType},
 			Run:    checkOverriddenTypes,
 		},
@@ -65,7 +65,8 @@ func checkOverriddenTypes(pass *Pass) {
 			// There is no suggestion, because the typo may just as well be in the pack.
 			if similar := diag.Closest(name, types); similar != "" {
 				pass.reportf(atKey(parameters), "Radius ignores these parameters: they are for %s, "+
-					"and the recipe is for %s. Correct the wrong one.", diag.Quote(name), diag.Quote(similar))
+					"and the recipe is for %s. "+
+					"Correct the misspelled type name.", diag.Quote(name), diag.Quote(similar))
 			} else if environment.Complete {
 				pass.reportf(atKey(parameters),
 					"Radius ignores these parameters: the environment has no recipe for %s.",
@@ -90,7 +91,7 @@ func checkOverrideNames(pass *Pass, r *recipe) {
 
 		if similar := diag.Misspelled(name, inPack); similar != "" {
 			d := pass.reportf(r.atKey(parameter, value.PathOf(name)),
-				"The pack has no parameter %s, so the module gets this one in addition.", diag.Quote(name))
+				"The pack has no parameter %s, so the module receives an extra parameter.", diag.Quote(name))
 			d.Suggestion = similar
 		}
 	}
@@ -113,7 +114,7 @@ func checkPartialOverrides(pass *Pass, r *recipe) {
 		// An override that shares no key with the original is meant to replace it.
 		if len(lost) > 0 && len(lost) < len(original) && !value.IsOpen(override.Value) {
 			pass.reportf(r.atKey(override, value.PathOf(name)),
-				"Radius replaces the whole object of the pack, so %s is lost. Repeat what should stay.",
+				"Radius replaces the whole object of the pack, which drops %s. Repeat every key that you want to keep.",
 				diag.QuotedList(lost, "and"))
 		}
 	}
@@ -175,8 +176,7 @@ func checkSpreadOrder(pass *Pass, file *syntax.File, object *syntax.Object) {
 		for _, key := range keysOfVariable(file.Lookup(ident.Name)) {
 			if own, ok := object.Property(key); ok && own.Key.Range().Compare(ident.Range()) < 0 {
 				pass.reportf(site{rng: own.Key.Range()},
-					"This %s is lost, because ...%s after it overwrites it. "+
-						"Move the spread to the start of the object.",
+					"The key %s is overwritten by the later spread ...%s. Move the spread to the start of the object.",
 					diag.Quote(key), ident.Name)
 			}
 		}

@@ -22,7 +22,7 @@ func init() {
 			ID:       "no-such-path",
 			Severity: diag.Error,
 			Doc: "An expression reads a path that no context has, such as `context.resource.size`, " +
-				"or one that needs a cloud provider that the environment lacks.",
+				"or one that needs a cloud provider that the environment lacks. Radius cannot resolve the parameter.",
 			Run: inSequence(eachExpression(checkPaths), eachExpression(checkProviderPaths)),
 		},
 		&Rule{
@@ -35,8 +35,9 @@ func init() {
 		&Rule{
 			ID:       "attribute-of-non-object",
 			Severity: diag.Error,
-			Doc:      "A path continues below a string, a number, a bool or a list.",
-			Run:      eachExpression(checkAttributes),
+			Doc: "A path reads an attribute of a string, a number, a bool or a list. " +
+				"Only objects have attributes, so the path never has a value.",
+			Run: eachExpression(checkAttributes),
 		},
 		&Rule{
 			ID:       "never-set",

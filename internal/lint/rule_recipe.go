@@ -33,8 +33,9 @@ func init() {
 		&Rule{
 			ID:       "wrapped-recipe",
 			Severity: diag.Warning,
-			Doc: "A recipe has expressions, but its module declares a `context` parameter, so Radius does not " +
-				"resolve them. Unless you pass the module, this is known only for `ghcr.io/radius-project/`.",
+			Doc: "A recipe has expressions, but its module declares a `context` parameter, " +
+				"so Radius does not resolve them. " +
+				"Unless you pass the module's files, the rule applies only to modules in `ghcr.io/radius-project/`.",
 			Run: eachRecipe(checkWrapped),
 		},
 		&Rule{
@@ -128,8 +129,8 @@ func checkWrapped(pass *Pass, r *recipe) {
 	}
 
 	first := templates[0]
-	d := pass.reportf(r.atValue(first.node, first.path), "This module takes the context itself, "+
-		"so Radius passes expressions to it as text. Write a fixed value, or remove the parameter.")
+	d := pass.reportf(r.atValue(first.node, first.path), "The module declares a context parameter, "+
+		"so Radius does not resolve expressions for it. Use a literal value, or remove this parameter from the recipe.")
 
 	if others := slices.Compact(names)[1:]; len(others) > 0 {
 		d.Advice = "The same goes for " + diag.QuotedList(others, "and") + "."
@@ -156,7 +157,8 @@ func checkUnusedProperties(pass *Pass) {
 
 		for _, name := range r.schema.Names() {
 			if !pack.names[name] && !overrides.names[name] && isInput(r, name) {
-				pass.reportf(r.atType(), "No parameter reads %s, so setting it does nothing.", diag.Quote(name))
+				pass.reportf(r.atType(), "No parameter reads %s, "+
+					"so setting that property has no effect.", diag.Quote(name))
 			}
 		}
 	}

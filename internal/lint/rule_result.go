@@ -30,7 +30,7 @@ func init() {
 			ID:       "may-be-null",
 			Severity: diag.Warning,
 			Doc: "An expression is null for some resources, such as those without an optional property. " +
-				"They fail.",
+				"Radius rejects a null result, so those resources fail to deploy.",
 			Run: eachExpression(checkMayBeNull),
 		},
 		&Rule{
@@ -43,8 +43,9 @@ func init() {
 		&Rule{
 			ID:       "mixed-types",
 			Severity: diag.Warning,
-			Doc: "One result of an expression has a different type than the others, such as `\"64\"` among " +
-				"numbers, or an environment sets a string where the pack sets a number.",
+			Doc: "One result of an expression has a different type than the others, such as `\"64\"` among numbers, " +
+				"or an environment sets a string where the pack sets a number. " +
+				"The module is likely to reject one of the types.",
 			Run: inSequence(eachExpression(checkBranchTypes), eachRecipe(checkOverrideTypes)),
 		},
 	)
@@ -88,7 +89,7 @@ func adviseDefault(p *render.Property) string {
 
 	switch defaultValue := p.Schema.Default; {
 	case p.Schema.Kind.IsCollection(): // expressions have no literals for these
-		return "Give it a default in the type, or make it required."
+		return "Make the property required, or give it a default in the type."
 	case defaultValue != nil && defaultValue.Kind() == value.KindString:
 		example = diag.Quote(value.Format(defaultValue))
 	case defaultValue != nil:
@@ -164,7 +165,7 @@ func checkBranchTypes(pass *Pass, e *expression) {
 
 		if standsOut && !isConverted {
 			pass.reportf(e.at(literal.Span()),
-				"The result %s is %s, and no other one is. Give all of them the same type.",
+				"The result %s is %s, unlike the other results. Use the same type in every branch.",
 				e.code(literal), diag.KindName(kind))
 		}
 	}

@@ -26,7 +26,7 @@ func TestInvalidPaths(t *testing.T) {
 		},
 		{
 			"{{context.resource.name.⟦first⟧}}",
-			`context.resource.name is a string, so it has no "first". End the path before it.`,
+			`context.resource.name is a string, so it has no "first". Remove the rest of the path.`,
 		},
 		{
 			"{{context.resource.connections.db.⟦host⟧}}",

@@ -17,7 +17,7 @@ func TestMissingValues(t *testing.T) {
 		{
 			"{{⟦context.resource.properties.size⟧}}",
 			"context.resource.properties.size is not set, and a parameter cannot be null. " +
-				`Set it, or write context.resource.properties.size == null ? DEFAULT : ` +
+				"Set the value, or write context.resource.properties.size == null ? DEFAULT : " +
 				"context.resource.properties.size with your value in place of DEFAULT.",
 		},
 		{
@@ -32,7 +32,7 @@ func TestMissingValues(t *testing.T) {
 		{
 			"{{⟦context.resource.connections.db.id⟧}}",
 			"context.resource.connections.db.id is not set, and a parameter cannot be null. " +
-				`Set it, or write context.resource.connections.db.id == null ? DEFAULT : ` +
+				"Set the value, or write context.resource.connections.db.id == null ? DEFAULT : " +
 				"context.resource.connections.db.id with your value in place of DEFAULT.",
 		},
 	})

@@ -18,19 +18,19 @@ import (
 // patterns select a message that says what to write instead.
 
 const (
-	msgFunction   = "Expressions cannot call functions. Do this in the module, which receives the result."
-	msgArithmetic = `Expressions cannot calculate. Write out the result for each case, ` +
-		`as in size == "S" ? "small" : "large".`
-	msgDashes         = "An expression has no dashes at its braces, unlike a Helm or Go template. Remove them."
+	msgFunction   = "Expressions cannot call functions. Call the function in the module instead."
+	msgArithmetic = "Expressions do not support arithmetic. " +
+		`List the result for each case, as in size == "S" ? "small" : "large".`
+	msgDashes         = "Expressions do not support the trim markers of Helm or Go templates. Remove the dashes."
 	msgConditional    = "To choose a value, write condition ? value : other value."
-	msgSafeNavigation = "Write just the dot: a property below an unset one is null."
+	msgSafeNavigation = "Use a plain dot: any property of an unset object is null."
 	msgHelm           = "A Helm or Go template cannot contain a context path. Put the path in braces of its own."
 	msgWrongQuotes    = `Strings must use double quotes: "$1".`
 	msgOddQuotes      = "A double quote is missing, or there is one too many. " +
-		"A string has one at each end, and none inside."
+		"Strings must start and end with a double quote, and cannot contain one."
 	msgDefault = "For a default, write x == null ? DEFAULT : x with your value in place of DEFAULT."
 	msgOr      = `For "or" between conditions, write ||. ` + msgDefault
-	msgRunsOn  = `A double quote or "}}" is missing after this, or what follows cannot be in an expression.`
+	msgRunsOn  = `A double quote or "}}" is missing here, or the next characters are not valid in an expression.`
 )
 
 // A hint is the message for invalid input that starts with a pattern.
@@ -48,8 +48,8 @@ var commonHints = []hint{
 	newHint(`//|/\*`, "Expressions cannot contain comments. Remove this one."),
 	newHint(`[\p{Cf}\p{Cc}\x{A0}]`, "There is an invisible character here, often from a web page. Delete it."),
 	newHint("`([^`]*)`?", msgWrongQuotes),
-	newHint(`\{\{`, `An expression cannot contain another one, not even from a variable. `+
-		`Remove its braces, or close the first one before it with "}}".`),
+	newHint(`\{\{`, "An expression cannot contain another one, not even from a variable. "+
+		`Remove the inner braces, or close the first expression with "}}".`),
 	newHint(`;`, "Remove this semicolon."),
 	newHint(`\\"`, "Remove this backslash: double quotes need no escaping, and a string cannot contain one."),
 }
@@ -68,7 +68,7 @@ var operatorHints = slices.Concat(commonHints, []hint{
 	newHint(`\|\s*default\b`, "There are no pipes or filters. "+msgDefault),
 	newHint(`\|`, "There are no pipes or filters. "+msgOr),
 	newHint(`\+\s*[\d(]`, msgArithmetic),
-	newHint(`\+`, "Expressions cannot join strings. Write the text around them: a-{{...}}-{{...}}."),
+	newHint(`\+`, "Expressions cannot join strings. Put the expressions in one string: a-{{...}}-{{...}}."),
 	newHint(`-$`, msgDashes),
 	newHint(`[-*/%^]`, msgArithmetic),
 	newHint(`\[`, "There is no indexing. Write the key of an object after a dot, as in config.tier; "+
@@ -105,7 +105,7 @@ var operandHints = slices.Concat(commonHints, []hint{
 	newHint(`-?[0-9][^\s?:()!=&|"]*`, `"$0" is not a number. Put a string in double quotes.`),
 	newHint(`-\s`, msgDashes),
 	newHint(`-`, msgArithmetic),
-	newHint(`\[\s*\]`, "Expressions have no lists. An empty one is false in a condition: write !x."),
+	newHint(`\[\s*\]`, "Expressions have no lists. An empty list is false in a condition: write !x."),
 	newHint(`[\[\],]`, "Expressions have no lists."),
 })
 
@@ -143,7 +143,7 @@ func (p *parser) failExpectingOperator() {
 
 	switch {
 	case p.token.kind == tokenRightParen:
-		p.fail(p.token.Span, `This ")" closes nothing. Remove it.`)
+		p.fail(p.token.Span, `This ")" has no matching "(". Remove the extra parenthesis.`)
 	case p.token.kind == tokenColon:
 		p.fail(p.token.Span, `This ":" needs a "?" before it. Write condition ? value : other value.`)
 	case p.token.kind == tokenLeftParen && p.previous.kind == tokenPath:

@@ -40,19 +40,21 @@ func TestInvalidOperators(t *testing.T) {
 		},
 		{
 			"{{context.resource.properties.config⟦.⟧?tier}}",
-			"Write just the dot: a property below an unset one is null.",
+			"Use a plain dot: any property of an unset object is null.",
 		},
 		{
 			"{{context.resource.properties.config⟦?.⟧tier}}",
-			"Write just the dot: a property below an unset one is null.",
+			"Use a plain dot: any property of an unset object is null.",
 		},
 		{
 			"{{context.resource.properties.port ⟦+ 1⟧}}",
-			`Expressions cannot calculate. Write out the result for each case, as in size == "S" ? "small" : "large".`,
+			"Expressions do not support arithmetic. " +
+				`List the result for each case, as in size == "S" ? "small" : "large".`,
 		},
 		{
 			"{{context.resource.properties.port ⟦-⟧ 1}}",
-			`Expressions cannot calculate. Write out the result for each case, as in size == "S" ? "small" : "large".`,
+			"Expressions do not support arithmetic. " +
+				`List the result for each case, as in size == "S" ? "small" : "large".`,
 		},
 		{
 			"{{context.resource.properties.zones⟦[⟧0]}}",
@@ -72,16 +74,16 @@ func TestInvalidOperators(t *testing.T) {
 		{`{{context.resource.properties.size ⟦not⟧ "S"}}`, "To compare, write !=."},
 		{
 			"{{context.resource.properties.host ⟦+⟧ context.resource.properties.name}}",
-			"Expressions cannot join strings. Write the text around them: a-{{...}}-{{...}}.",
+			"Expressions cannot join strings. Put the expressions in one string: a-{{...}}-{{...}}.",
 		},
 		{
 			"{{context.resource.properties.size ⟦-⟧}}",
-			"An expression has no dashes at its braces, unlike a Helm or Go template. Remove them.",
+			"Expressions do not support the trim markers of Helm or Go templates. Remove the dashes.",
 		},
 		{`{{context.resource.properties.ha ? "a" : "b"⟦;⟧}}`, "Remove this semicolon."},
 		{
 			"{{(context.resource.properties.ha⟦,⟧ 1)}}",
-			"Expressions cannot call functions. Do this in the module, which receives the result.",
+			"Expressions cannot call functions. Call the function in the module instead.",
 		},
 		{`{{context.resource.properties.size⟦]⟧ == "S"}}`, "Remove this bracket."},
 		{"{{context.resource.properties.config ⟦.⟧tier}}", "A path cannot contain a space."},
@@ -91,7 +93,7 @@ func TestInvalidOperators(t *testing.T) {
 		},
 		{
 			"{{⟦- ⟧context.resource.name -}}",
-			"An expression has no dashes at its braces, unlike a Helm or Go template. Remove them.",
+			"Expressions do not support the trim markers of Helm or Go templates. Remove the dashes.",
 		},
 		{
 			`{{context.resource.properties.size ⟦in⟧ ["S", "M"] ? 1 : 2}}`,
@@ -120,13 +122,14 @@ func TestInvalidOperands(t *testing.T) {
 		},
 		{
 			`{{context.resource.properties.size == ⟦"S ? "small⟧" : "large"}}`,
-			"A double quote is missing, or there is one too many. A string has one at each end, and none inside.",
+			"A double quote is missing, or there is one too many. " +
+				"Strings must start and end with a double quote, and cannot contain one.",
 		},
 		{"{{context.resource.properties.ha == ⟦True⟧}}", "Write this word in lower case."},
 		{"{{context.resource.properties.size == ⟦nil⟧}}", "Write null."},
 		{
 			"{{⟦lower(⟧context.resource.properties.size)}}",
-			"Expressions cannot call functions. Do this in the module, which receives the result.",
+			"Expressions cannot call functions. Call the function in the module instead.",
 		},
 		{"{{context.resource.properties.size == ⟦10Gi⟧}}", `"10Gi" is not a number. Put a string in double quotes.`},
 		{
@@ -150,7 +153,8 @@ func TestInvalidOperands(t *testing.T) {
 			`This ":" needs a "?" before it. Write condition ? value : other value.`,
 		},
 		{`{{⟦(⟧context.resource.properties.size == "S"}}`, `This "(" is never closed.`},
-		{`{{context.resource.properties.size == "S"⟦)⟧}}`, `This ")" closes nothing. Remove it.`},
+		{`{{context.resource.properties.size == "S"⟦)⟧}}`, `This ")" has no matching "(". ` +
+			"Remove the extra parenthesis."},
 		{
 			"{{context.resource.properties.size ⟦//⟧ the size}}",
 			"Expressions cannot contain comments. Remove this one.",
@@ -158,7 +162,7 @@ func TestInvalidOperands(t *testing.T) {
 		{
 			"{{ ⟦{{⟧context.resource.properties.size}} }}",
 			"An expression cannot contain another one, not even from a variable. " +
-				`Remove its braces, or close the first one before it with "}}".`,
+				`Remove the inner braces, or close the first expression with "}}".`,
 		},
 		{
 			"{{⟦{⟧context.resource.properties.size}}}",
@@ -189,7 +193,8 @@ func TestInvalidOperands(t *testing.T) {
 		},
 		{
 			"{{⟦-⟧context.resource.properties.port}}",
-			`Expressions cannot calculate. Write out the result for each case, as in size == "S" ? "small" : "large".`,
+			"Expressions do not support arithmetic. " +
+				`List the result for each case, as in size == "S" ? "small" : "large".`,
 		},
 		{`{{context.resource.properties.size == ⟦[⟧"S", "M"]}}`, "Expressions have no lists."},
 	})
@@ -205,7 +210,7 @@ func TestMissingDelimiters(t *testing.T) {
 		{
 			`{"size": "⟦{{context.resource.properties.size⟧", "password": "p", "name": ` +
 				`"{{context.resource.properties.name}}"}`,
-			`A double quote or "}}" is missing after this, or what follows cannot be in an expression.`,
+			`A double quote or "}}" is missing here, or the next characters are not valid in an expression.`,
 		},
 		{
 			`{"size": "⟦{{⟧context.resource.properties.size", "password": "p"}`,
@@ -213,15 +218,15 @@ func TestMissingDelimiters(t *testing.T) {
 		},
 		{
 			`{"db": {"url": "postgres://⟦{{context.resource.properties.user⟧}:secret@db"}}`,
-			`A double quote or "}}" is missing after this, or what follows cannot be in an expression.`,
+			`A double quote or "}}" is missing here, or the next characters are not valid in an expression.`,
 		},
 		{
 			`{"db": {"url": "Server=⟦{{context.resource.properties.user⟧;Password=secret"}}`,
-			`A double quote or "}}" is missing after this, or what follows cannot be in an expression.`,
+			`A double quote or "}}" is missing here, or the next characters are not valid in an expression.`,
 		},
 		{
 			`{"db": {"url": "postgres://⟦{{context.resource.properties.user⟧:secret@db"}}`,
-			`A double quote or "}}" is missing after this, or what follows cannot be in an expression.`,
+			`A double quote or "}}" is missing here, or the next characters are not valid in an expression.`,
 		},
 		{
 			`{{context.resource.properties.size == "S" ? "small" : ⟦large"⟧}}`,
@@ -229,11 +234,11 @@ func TestMissingDelimiters(t *testing.T) {
 		},
 		{
 			`{{context.resource.properties.size == "S"⟦,⟧ "small", "large"}}`,
-			"Expressions cannot call functions. Do this in the module, which receives the result.",
+			"Expressions cannot call functions. Call the function in the module instead.",
 		},
 		{
 			`{{⟦concat(⟧"a", context.resource.properties.size)}}`,
-			"Expressions cannot call functions. Do this in the module, which receives the result.",
+			"Expressions cannot call functions. Call the function in the module instead.",
 		},
 		{
 			`{{context.resource.properties.size ⟦|⟧ replace: "a", "b"}}`,
@@ -241,7 +246,8 @@ func TestMissingDelimiters(t *testing.T) {
 		},
 		{
 			`{{context.resource.properties.size == "S" ? ⟦"small : "large⟧"}}`,
-			"A double quote is missing, or there is one too many. A string has one at each end, and none inside.",
+			"A double quote is missing, or there is one too many. " +
+				"Strings must start and end with a double quote, and cannot contain one.",
 		},
 		{
 			`{{context.resource.properties.size == "S" ? "small" : ⟦"⟧large}}`,
@@ -249,7 +255,7 @@ func TestMissingDelimiters(t *testing.T) {
 		},
 		{
 			`{{context.resource.properties.size == "{{x}}" ? ⟦lower(⟧context.resource.properties.name) : "}}"}}`,
-			"Expressions cannot call functions. Do this in the module, which receives the result.",
+			"Expressions cannot call functions. Call the function in the module instead.",
 		},
 	})
 }

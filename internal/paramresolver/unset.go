@@ -164,11 +164,13 @@ func (e *deadEnd) fix(similar string) (fix, bool) {
 
 	switch {
 	case e.parent == "context" && e.siblings.has("context"):
-		return fix{advice: `You passed an object with the context in it: pass its attribute "context".`}, true
+		return fix{advice: "You passed an object that contains the context. " +
+			`Pass its "context" attribute instead.`}, true
 	case fixed && similar != "":
 		return fix{advice: fmt.Sprintf("%s has %s: rename it to %s.", owner, diag.Quote(similar), key)}, true
 	case fixed && skipsLevel:
-		return fix{advice: fmt.Sprintf("%s has %s itself: move it into %s.", owner, diag.Quote(e.keys[1]), key)}, true
+		return fix{advice: fmt.Sprintf("%s has %s at the wrong level: "+
+			"move that key into %s.", owner, diag.Quote(e.keys[1]), key)}, true
 	default:
 		return fix{suggestion: similar}, similar != ""
 	}

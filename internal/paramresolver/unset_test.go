@@ -27,14 +27,14 @@ func TestAdviceFromContext(t *testing.T) {
 			`{"resource": {"size": "S"}}`,
 			"{{context.resource.properties.size}}",
 			"context.resource.properties.size is not set, and a parameter cannot be null. " +
-				`context.resource has "size" itself: move it into "properties".`,
+				`context.resource has "size" at the wrong level: move that key into "properties".`,
 		},
 		{
 			"properties beside the resource",
 			`{"properties": {"size": "S"}}`,
 			"{{context.resource.properties.size}}",
 			"context.resource.properties.size is not set, and a parameter cannot be null. " +
-				`The context has "properties" itself: move it into "resource".`,
+				`The context has "properties" at the wrong level: move that key into "resource".`,
 		},
 		{
 			"another connection",
@@ -54,7 +54,7 @@ func TestAdviceFromContext(t *testing.T) {
 			`{"context": {"resource": {}}, "id": 1}`,
 			"{{context.resource.properties.size}}",
 			"context.resource.properties.size is not set, and a parameter cannot be null. " +
-				`You passed an object with the context in it: pass its attribute "context".`,
+				`You passed an object that contains the context. Pass its "context" attribute instead.`,
 		},
 		{
 			"a list for an object",
@@ -67,7 +67,7 @@ func TestAdviceFromContext(t *testing.T) {
 			`{"resource": {"name": "db"}}`,
 			"{{context.resource.properties.name}}",
 			"context.resource.properties.name is not set, and a parameter cannot be null. " +
-				`Set it, or write context.resource.properties.name == null ? DEFAULT : ` +
+				"Set the value, or write context.resource.properties.name == null ? DEFAULT : " +
 				"context.resource.properties.name with your value in place of DEFAULT.",
 		},
 		{
@@ -144,7 +144,7 @@ func TestMisspelledPaths(t *testing.T) {
 	t.Run("wrapped context", func(t *testing.T) {
 		checkDiagnostics(t, value.Map{"context": context}, "{{context.resource.properties.size == null ? 1 : 2}}",
 			"warning: context.resource.properties.size is not set. "+
-				"You passed an object with the context in it: pass its attribute \"context\".\n")
+				"You passed an object that contains the context. Pass its \"context\" attribute instead.\n")
 	})
 }
 

@@ -31,7 +31,7 @@ func checkOptionalObject(at *value.Path, v value.Value, advice string) *diag.Dia
 
 // checkKeys returns an error unless v is an object that has only the given keys.
 func checkKeys(at *value.Path, v value.Value, keys []string) *diag.Diagnostic {
-	advice := "It can have " + diag.List(keys, "and") + "."
+	advice := "The supported keys are " + diag.List(keys, "and") + "."
 
 	for _, key := range value.MapOf(v).Keys() {
 		if !slices.Contains(keys, key) {

@@ -28,26 +28,26 @@ func (d *contextDataSource) Schema(_ context.Context, _ datasource.SchemaRequest
 	attributes := map[string]schema.Attribute{
 		"properties": schema.DynamicAttribute{
 			Optional: true,
-			MarkdownDescription: "The properties that the developer sets on the resource, such as " +
-				"`{ size = \"S\" }`. They get the defaults of `resource_types`, and are validated as Radius " +
-				"validates them, except for `format` and `multipleOf`.",
+			MarkdownDescription: "The properties that the developer sets on the resource, " +
+				"such as `{ size = \"S\" }`. If `resource_types` is set, the provider applies its defaults and " +
+				"validates the properties as Radius does, except for `format` and `multipleOf`.",
 		},
 		"connections": schema.DynamicAttribute{
 			Optional: true,
-			MarkdownDescription: "The connected resources by the name of the connection: each is an object with " +
-				"`id`, and with `properties` if an expression reads them.",
+			MarkdownDescription: "A map of connection names to connected resources. " +
+				"Each resource is an object with `id`, and with `properties` if an expression reads them.",
 		},
 		"resource_types": schema.DynamicAttribute{
 			Optional: true,
 			MarkdownDescription: "The manifests of the resource types, as a map of file names to contents. " +
-				"Other files among them are ignored.",
+				"Files that are not manifests are ignored.",
 		},
 		"context": schema.DynamicAttribute{
 			Computed:  true,
 			Sensitive: true,
-			MarkdownDescription: "The recipe context, for `paramresolver_parameters`. It may contain secrets, so " +
-				"all of it is sensitive. For `resolve`, build it with the function " +
-				"[`context`](" + docsURL + "functions/context).",
+			MarkdownDescription: "The recipe context, for `paramresolver_parameters`. The whole object is sensitive, " +
+				"because it may contain secrets. " +
+				"For `resolve`, build the context with the function [`context`](" + docsURL + "functions/context).",
 		},
 		"sensitive_paths": schema.SetAttribute{
 			Computed:    true,

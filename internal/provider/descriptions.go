@@ -12,8 +12,9 @@ const (
 	contextDescription = "The recipe context: an object with any of `resource`, `application`, `environment`, " +
 		"`runtime`, `azure` and `aws`. [`context`](" + docsURL + "functions/context) builds one from resource IDs."
 
-	parametersDescription = "The parameters by name, with values of any type. Expressions are resolved in all " +
-		"strings, but not in keys. Declare a variable for them as `any`: `map(any)` would convert numbers to strings."
+	parametersDescription = "An object that maps parameter names to values of any type. Expressions are resolved in " +
+		"all strings, but not in keys. If the parameters come from a variable, declare its type as `any`: " +
+		"`map(any)` would convert numbers to strings."
 
 	anyParametersDescription = "Any value, usually an object of parameters by name. " +
 		"Expressions are recognized in all strings, but not in keys."

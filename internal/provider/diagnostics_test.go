@@ -46,7 +46,7 @@ func TestFunctionErrorFormat(t *testing.T) {
 
   {{context.environment.name}}
     ^^^^^^^^^^^^^^^^^^^^^^^^
-The context has no environment.name. Add it, or build the context with environment_id`},
+The context has no environment.name. Add the field, or use paramresolver_context with environment_id`},
 
 		"suggestion": {object{"a": tuple{"{{context.resource.nam}}"}}, `cannot resolve parameter a[0]:
 
@@ -67,7 +67,7 @@ Cannot resolve parameter b:
   {{context.azure.resourceGroup.name}}
     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
 The context has no azure.resourceGroup.name. Radius sets it if the environment has a provider for Azure. ` +
-				"Add it, or build the context with azure_scope",
+				"Add the field, or use paramresolver_context with azure_scope",
 		},
 	}
 

@@ -156,7 +156,7 @@ func TestParametersDataSourceWarnings(t *testing.T) {
 	checkEqual(t, formatDiagnostics(diags), `WARNING: Possible mistake in parameter b
   {{context.resource.properties.tags}}
     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
-Inside a string, Radius formats an object like map[key:value]. Make the expression a parameter of its own.
+Inside a string, Radius formats an object like map[key:value]. Pass the expression as a separate parameter.
 WARNING: Possible mistake in parameter c
   {{context.resource.properties.sise == "S" ? 1 : 2}}
     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
@@ -164,11 +164,11 @@ context.resource.properties.sise is not set. Did you mean "size"?
 WARNING: Possible mistake in parameter a
   {{contxt.resource.name}}
   ^^^^^^^^^^^^^^^^^^^^^^^^
-This text is not evaluated. For an expression, write {{context.resource.name}}.
+This string is not evaluated. For an expression, write {{context.resource.name}}.
 WARNING: Possible mistake in parameter d
   {{context.resource.name}}
                          ^^
-The result keeps the line break after this expression. Remove it. For a heredoc, use trimspace(...).`)
+The result keeps the line break after this expression. Remove the line break. For a heredoc, use trimspace(...).`)
 }
 
 func TestParametersDataSourceRejectsList(t *testing.T) {

@@ -34,7 +34,7 @@ output "result" {
 }`
 
 	runSteps(t, providerFunctions,
-		errorStep(fmt.Sprintf(config, "strict = true"), "This text is not evaluated."),
+		errorStep(fmt.Sprintf(config, "strict = true"), "This string is not evaluated."),
 		errorStep(fmt.Sprintf(config, "strict = 1"), "options.strict must be a bool, not a number."),
 		errorStep(fmt.Sprintf(config, "stirct = true"), `options cannot have "stirct".`),
 		outputStep(fmt.Sprintf(config, "strict = false"), knownvalue.StringExact("{{resource.name}}")),

@@ -24,7 +24,8 @@ func TestResourceTypesErrors(t *testing.T) {
 		"invalid type": {
 			object{"resource_types": strings.Replace(manifest, "object", "map", 1)},
 			"line 7, column 17: Radius.Data/postgreSqlDatabases: " +
-				`A type is string, integer, number, boolean, object or array, not "map". Perhaps you mean "object"`,
+				`The type must be string, integer, number, boolean, object or array, not "map". ` +
+				`Perhaps you mean "object"`,
 		},
 		"unknown type": {
 			object{"resource_types": manifest, "resource_id": group + "Radius.Data/postgreSqlDatabase/db"},
@@ -38,12 +39,12 @@ func TestResourceTypesErrors(t *testing.T) {
 		},
 		"file name": {
 			object{"resource_types": "types/a.yaml"},
-			`resource_types must be the contents of files, and "types/a.yaml" is a name. ` +
+			`resource_types must be the contents of files, but "types/a.yaml" is a file name. ` +
 				`Pass file("types/a.yaml") ` + filesetAdvice,
 		},
 		"no files": {
 			object{"resource_types": tuple{}},
-			"resource_types has no files. If they come from fileset(...), it has matched none",
+			"resource_types has no files. If you use fileset(...), check its directory and pattern",
 		},
 	}
 

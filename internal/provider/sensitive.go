@@ -170,7 +170,7 @@ func validateSensitivePath(path string, isAbsent bool) *diag.Diagnostic {
 		return parsed.Validate()
 	case mustBeField, isAbsent && looksMalformed:
 		return diag.Newf("A path has only keys and dots, as in context.resource.properties.password. " +
-			"For the elements of a list or an object, write the path of the whole.")
+			"To protect the elements of a list or an object, use the path of that list or object.")
 	default:
 		return nil
 	}
@@ -225,8 +225,8 @@ func (s *secrets) misspelledPaths(absent []string) diag.Diagnostics {
 
 		similar := similarPaths(s.context, "context", strings.Split(path, ".")[1:])
 		if i := slices.IndexFunc(similar, isExposed); i >= 0 {
-			err := argumentErrorf("sensitive_paths", "%s is not set and no parameter reads it, so listing it "+
-				"protects nothing. If it is an optional secret, set it to null.", path)
+			err := argumentErrorf("sensitive_paths", "%s is not set and no parameter reads it, "+
+				"so this entry protects nothing. If the secret is optional, set it to null in the context.", path)
 			err.Suggestion = similar[i]
 			errs = append(errs, err)
 		}
@@ -291,7 +291,7 @@ func (s *secrets) misspelledNames() diag.Diagnostics {
 
 		if i := slices.IndexFunc(plain, isSimilar); i >= 0 {
 			err := argumentErrorf("sensitive_parameters",
-				"There is no top-level parameter %s, so listing it protects nothing.", diag.Quote(name))
+				"There is no top-level parameter %s, so this entry protects nothing.", diag.Quote(name))
 			err.Suggestion = plain[i]
 			errs = append(errs, err)
 		}

@@ -102,5 +102,5 @@ func TestSensitiveParametersRejectsNestedName(t *testing.T) {
 	})
 
 	checkEqual(t, formatDiagnostics(diags[:1]), "ERROR: Invalid sensitive_parameters\n"+
-		`There is no top-level parameter "env.PIN", so listing it protects nothing. Did you mean "env"?`)
+		`There is no top-level parameter "env.PIN", so this entry protects nothing. Did you mean "env"?`)
 }

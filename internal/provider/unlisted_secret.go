@@ -62,7 +62,7 @@ func (s *secrets) unlistedWarnings(plain value.Value) diag.Diagnostics {
 
 		warned[parameter.Root()] = true
 
-		warning := pathErrorf(parameter, "%s looks like a secret, and plans show it as part of resolved. "+
+		warning := pathErrorf(parameter, "%s looks like a secret, and plans show it in the resolved attribute. "+
 			"List its context path in sensitive_paths, or %s in sensitive_parameters.",
 			secret, diag.Quote(parameter.Root()))
 		warning.Severity = diag.Warning

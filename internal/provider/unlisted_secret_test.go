@@ -44,7 +44,7 @@ func TestUnlistedSecrets(t *testing.T) {
 			var want string
 			if test.secret != "" {
 				want = fmt.Sprintf("WARNING: Possible mistake in parameter %s\n"+
-					"%s looks like a secret, and plans show it as part of resolved. "+
+					"%s looks like a secret, and plans show it in the resolved attribute. "+
 					"List its context path in sensitive_paths, or %q in sensitive_parameters.",
 					test.parameter, test.secret, test.name)
 			}

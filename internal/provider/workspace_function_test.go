@@ -78,16 +78,16 @@ func TestWorkspaceFunctionArgumentErrors(t *testing.T) {
 		"bool as files": {
 			tuple{true},
 			`files must be the contents of files, such as file("pack.bicep"). ` +
-				"This has a bool: pass the files as they are",
+				"Found a bool instead. Pass the contents without decoding them",
 		},
 		"string as options": {
 			tuple{pack, "dev"},
 			"options is a string, but must be an object. " +
-				"It can have environment, parameters, modules and resource_group",
+				"The supported keys are environment, parameters, modules and resource_group",
 		},
 		"unknown option": {
 			tuple{pack, object{"stage": "dev"}},
-			`options cannot have "stage". It can have environment, parameters, modules and resource_group`,
+			`options cannot have "stage". The supported keys are environment, parameters, modules and resource_group`,
 		},
 		"misspelled option": {
 			tuple{pack, object{"enviroment": "x"}},
@@ -104,8 +104,8 @@ func TestWorkspaceFunctionArgumentErrors(t *testing.T) {
 		},
 		"file name as module": {
 			tuple{pack, module("ghcr.io/acme/postgres", "main.bicep")},
-			`options.modules["ghcr.io/acme/postgres"] must be the contents of files, and "main.bicep" is a name. ` +
-				`Pass file("main.bicep") ` + filesetAdvice,
+			`options.modules["ghcr.io/acme/postgres"] must be the contents of files, but "main.bicep" is a file ` +
+				`name. Pass file("main.bicep") ` + filesetAdvice,
 		},
 		"empty module": {
 			tuple{pack, module("ghcr.io/acme/postgres", "# PostgreSQL")},

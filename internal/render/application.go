@@ -101,7 +101,7 @@ func Application(ws *workspace.Workspace, options Options) Result {
 
 			if other, taken := files[address]; taken && other != file {
 				result.Obstacles = append(result.Obstacles, diag.Newf(
-					"The applications %s and %s both have a resource %s. Pass the files of only one of them.",
+					"The applications %s and %s both have a resource %s. Pass the files of only one application.",
 					diag.Quote(other), diag.Quote(file), diag.Quote(address)))
 
 				break

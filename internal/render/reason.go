@@ -21,15 +21,15 @@ type explanation string
 func (e explanation) Error() string { return string(e) }
 
 const (
-	errNoResourceGroup explanation = "It depends on the Radius resource group. " +
+	errNoResourceGroup explanation = "The value depends on the Radius resource group. " +
 		"Pass the name of the resource group, or the ID of the environment."
-	errNoEnvironment explanation = "It depends on the environment. Pass its file or its ID."
-	errNoApplication explanation = `It depends on the application. Pass its ID as the parameter "application".`
-	errNoProviders   explanation = "It depends on the providers of the environment. " +
-		"Pass the file of the environment, and set them there."
-	errNoManifest explanation = "It depends on the defaults of a resource type. Pass the manifest of the type."
-	errExisting   explanation = "It depends on a resource that these files do not deploy, " +
-		"so only a deployment knows it."
+	errNoEnvironment explanation = "The value depends on the environment. Pass the environment's file or ID."
+	errNoApplication explanation = `The value depends on the application. Pass its ID as the parameter "application".`
+	errNoProviders   explanation = "The value depends on the providers of the environment. " +
+		"Set the providers in the environment, and pass its file."
+	errNoManifest explanation = "The value depends on the defaults of a resource type. Pass the manifest of the type."
+	errExisting   explanation = "The value is unknown until deployment, " +
+		"because it depends on a resource that these files do not deploy."
 )
 
 // explain returns the sentences that say why a value is not wholly known, and what to pass to
@@ -52,7 +52,7 @@ func explain(root value.Value) string {
 
 	slices.Sort(sentences)
 
-	return cmp.Or(strings.Join(slices.Compact(sentences), " "), "It depends on a value that only a deployment knows.")
+	return cmp.Or(strings.Join(slices.Compact(sentences), " "), "The value is unknown until deployment.")
 }
 
 // sentenceFor returns the sentence for a single reason, or "" if there is nothing specific to say.
@@ -72,9 +72,9 @@ func sentenceFor(reason error) string {
 
 	switch {
 	case errors.Is(reason, eval.ErrDeployTime):
-		return "It depends on a value that exists only once something is deployed."
+		return "The value depends on the result of a deployment."
 	case errors.Is(reason, eval.ErrUnsupported):
-		return "It depends on a Bicep operation that is not evaluated before deployment."
+		return "The value depends on a Bicep operation that is not evaluated before deployment."
 	default:
 		return ""
 	}

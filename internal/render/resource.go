@@ -245,7 +245,8 @@ func (r *resource) output(name string, schema *resourcetype.Schema) value.Value 
 	if schema.ReadOnly && r.neverSets(name) {
 		output.Reason = &eval.AbsentError{
 			Cause: ErrUnsetOutput,
-			Message: fmt.Sprintf("The recipe for %s never sets %s, so reading it fails. Add it to the outputs in %s.",
+			Message: fmt.Sprintf("The recipe for %s never sets %s, so reading that property fails. "+
+				"Add the property to the outputs in %s.",
 				r.typeName(), diag.Quote(name), r.recipe.Outputs().Key),
 		}
 	}

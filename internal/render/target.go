@@ -112,7 +112,7 @@ func askForTarget(targets []target) *diag.Diagnostic {
 		return workspace.Tie(diag.Range{}, &targets[0].environment.Declaration, &targets[1].environment.Declaration)
 	}
 
-	return diag.Newf("The files have the environments %s. Name one of them in the option environment.",
+	return diag.Newf("The files have the environments %s. Select one with the environment option.",
 		diag.QuotedList(names, "and"))
 }
 
@@ -239,7 +239,7 @@ func (d *deployment) checkRecipe(r *resource) {
 	case r.target.certain && environment.Range.IsValid() && !slices.Contains(environment.Packs, r.recipe.Pack):
 		d.addWarning(r.typeErrorf(ErrUnattachedPack,
 			"The recipe for this type is in the pack %s, which the environment %s does not list. "+
-				"Add it to recipePacks, unless your deployment attaches it.",
+				"Add the pack to recipePacks, unless your deployment attaches it.",
 			diag.Quote(r.recipe.Pack.Name), diag.Quote(environment.Name)))
 	}
 }
@@ -259,7 +259,8 @@ func (d *deployment) reportMissingRecipe(r *resource) {
 	packHasTypo := r.manifest != nil && similar != "" && !d.ws.Types.Has(similar)
 
 	if packHasTypo {
-		missing.Advice = "A recipe pack has one for " + diag.Quote(similar) + ", which is not a type. Correct that."
+		missing.Advice = "A recipe pack has one for " + diag.Quote(similar) + ", which is not a known type. " +
+			"Correct the type name in the pack."
 	}
 
 	if r.target.certain && environment.Complete && r.IsCertain() && !packHasTypo {

@@ -43,7 +43,8 @@ func (r *resource) validateType() diag.Diagnostics {
 
 	if r.schema == nil {
 		versions := slices.Sorted(maps.Keys(r.manifest.Versions))
-		diags = append(diags, r.typeErrorf(ErrInvalidResource, "The type has no API version %s. It has %s.",
+		diags = append(diags, r.typeErrorf(ErrInvalidResource, "The type has no API version %s. "+
+			"Available versions: %s.",
 			diag.Quote(r.Resource.Type.Version), diag.QuotedList(versions, "and")))
 	}
 

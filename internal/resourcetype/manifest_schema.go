@@ -135,7 +135,7 @@ func (p *manifestParser) parseLength(fields fieldSet, minKeyword, maxKeyword str
 		n := p.field(fields, keyword, value.KindNumber)
 
 		if number, ok := n.Value.(value.Number); ok && (!number.IsInt() || number.Float().Sign() < 0) {
-			p.errorf(n.Range, "%q must be an integer that is not negative.", keyword)
+			p.errorf(n.Range, "%q must be a non-negative integer.", keyword)
 			return nil
 		}
 
@@ -178,7 +178,7 @@ func (p *manifestParser) parseTypeKeyword(s *Schema, n source.Node, path *value.
 	}
 
 	if !slices.Contains(typeNames, name) {
-		d := p.errorf(n.Range, "A type is %s, not %s.", diag.List(typeNames, "or"), diag.Quote(name))
+		d := p.errorf(n.Range, "The type must be %s, not %s.", diag.List(typeNames, "or"), diag.Quote(name))
 		d.Suggestion = cmp.Or(foreignTypeNames[name], diag.Closest(name, typeNames))
 		name = d.Suggestion
 	}
@@ -223,8 +223,8 @@ func (p *manifestParser) parseProperties(s *Schema, fields fieldSet, path *value
 		}
 
 		if isOutdentedKeyword(name, property) {
-			p.errorf(property.Key, "%s is indented like a property, and so must be an object, such as "+
-				"{ type: string }. If it describes the property above it, indent it further.", diag.Quote(name))
+			p.errorf(property.Key, "%s is indented like a property, and so must be an object, such as { type: "+
+				"string }. If this key describes the preceding property, indent the key further.", diag.Quote(name))
 
 			continue
 		}
@@ -250,7 +250,8 @@ func (p *manifestParser) parseAdditional(s *Schema, additional source.Node, path
 	s.Additional = p.parseSchema(keyword, additional, path.Child(keyword))
 
 	if len(s.Properties) > 0 {
-		p.errorf(additional.Key, `An object has either "properties" or %q. Radius rejects a type with both.`, keyword)
+		p.errorf(additional.Key, `An object can have either "properties" or %q. `+
+			"Radius rejects a type with both.", keyword)
 	}
 }
 
@@ -264,7 +265,8 @@ func (p *manifestParser) parseRequired(s *Schema, required source.Node, path *va
 		if property := s.Properties[name]; property != nil {
 			// A nested object that only the recipe sets may well require its properties.
 			if property.ReadOnly && (isRoot || s.IsWritable()) {
-				p.errorf(item.Range, "%s is read-only, so no developer can set it: it must not be required.",
+				p.errorf(item.Range, "%s is read-only, so developers cannot set it. "+
+					"Remove the property from the required list.",
 					diag.Quote(name))
 			}
 
@@ -346,7 +348,7 @@ func (p *manifestParser) withCommon(declared *Schema) *Schema {
 	for name, property := range declared.Properties {
 		if redefinesCommon(name, property) {
 			p.errorf(property.Range, "Every resource has %s already, and Radius rejects a type that changes it. "+
-				"Remove it, or choose another name.", diag.Quote(name))
+				"Remove or rename the property.", diag.Quote(name))
 
 			continue
 		}

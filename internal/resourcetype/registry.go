@@ -108,7 +108,7 @@ func (r Registry) Names() []string { return r.names }
 
 func duplicateError(first, second *Type) *diag.Diagnostic {
 	d := diag.Errorf(ErrDuplicate, second.Range,
-		"The type is defined twice, with another schema in %s. Remove one of the definitions.", first.Range)
+		"The type is defined twice, with a different schema in %s. Remove one of the definitions.", first.Range)
 	d.ResourceType = second.Name
 
 	return d

@@ -32,7 +32,7 @@ func TestValidate(t *testing.T) {
 		{"host", value.String("h"), "properties.host is read-only: the recipe overwrites it."},
 		{
 			"verson", value.String("8.0"),
-			`properties.verson is not a property of the type, and does nothing. Did you mean "version"?`,
+			`properties.verson is not a property of the type, and has no effect. Did you mean "version"?`,
 		},
 		{"application", value.Bool(true), "properties.application must be a string, not a bool."},
 		{"connections", value.Map{"db": value.Map{}}, "properties.connections.db.source is required."},

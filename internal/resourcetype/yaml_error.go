@@ -38,7 +38,7 @@ func (d *yamlDecoder) syntaxError(err error) *diag.Diagnostic {
 
 	switch {
 	case isTab || strings.Contains(code[:indentation(code)], "\t"):
-		return diag.Errorf(source.ErrSyntax, rng, "A tab cannot indent YAML. Use spaces.")
+		return diag.Errorf(source.ErrSyntax, rng, "YAML does not allow tabs for indentation. Use spaces.")
 
 	case unquotedColon.MatchString(code):
 		return diag.Errorf(source.ErrSyntax, rng,

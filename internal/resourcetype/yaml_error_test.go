@@ -14,7 +14,7 @@ import (
 func TestParseYAMLNamesCause(t *testing.T) {
 	tests := map[string]struct{ contents, want string }{
 		"colon":      {"a: one of: b\n", "contains a colon"},
-		"tab":        {"a:\n\tb: 1\n", "A tab"},
+		"tab":        {"a:\n\tb: 1\n", "tabs"},
 		"outdented":  {"a:\n  b: 1\n c: 2\n", "matches no key"},
 		"indented":   {"a: b\n  c: d\n", "Line 2 is indented further"},
 		"after list": {"a: [b]\n  c: d\n", "already has a value"},

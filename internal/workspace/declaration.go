@@ -296,7 +296,7 @@ func (l *loader) checkPropertyNames(resourceType string, properties source.Node)
 		switch {
 		case slices.Contains(propertiesByType[otherType], name):
 			l.report(diag.Errorf(ErrMisplacedKey, property.Key,
-				"%s belongs in a resource of the type %s, and does nothing here.", diag.Quote(name), otherType))
+				"%s belongs in a resource of the type %s, and has no effect here.", diag.Quote(name), otherType))
 
 		case !slices.Contains(known, name) && diag.Closest(name, known) != "":
 			l.report(diag.Errorf(ErrInvalidField, property.Key,

@@ -127,7 +127,8 @@ func (e *Environment) Recipe(resourceType string, packs ...*Pack) (*Recipe, *dia
 
 func duplicateRecipe(first, second *Recipe) *diag.Diagnostic {
 	return diag.Errorf(ErrDuplicate, second.Definition.Key,
-		"There are two recipes for the type %s: also in %s. Remove one, or use them in different environments.",
+		"There are two recipes for the type %s. The other one is in %s. "+
+			"Remove one, or use them in different environments.",
 		diag.Quote(second.Type), first.Definition.Key)
 }
 
@@ -207,7 +208,7 @@ func (l *loader) resolvePack(e *Environment, item source.Node) *Pack {
 	instance := packWithID(item.Value)
 
 	if whole := packWithID(item.Get("id").Value); whole != nil {
-		l.report(item.Errorf(ErrInvalidField, "A recipe pack is listed by its ID: write %s.id.", whole.Address))
+		l.report(item.Errorf(ErrInvalidField, "A recipe pack must be listed by its ID: write %s.id.", whole.Address))
 		instance = whole
 	}
 
@@ -330,8 +331,8 @@ func (w *Workspace) NoRecipesError(selector string) *diag.Diagnostic {
 		return w.Diagnostics[0]
 
 	case w.disabledPack != "":
-		return diag.Newf("The condition of the recipe pack %s is false, and there is no other. "+
-			"Pass the parameters that it depends on.", diag.Quote(w.disabledPack))
+		return diag.Newf("The condition of the recipe pack %s is false, and there is no other pack. "+
+			"Pass the parameters that the condition depends on.", diag.Quote(w.disabledPack))
 
 	case selector != "":
 		return diag.Newf("The recipe packs of the environment %s are in none of the files. Pass their files too.",

@@ -68,7 +68,7 @@ func rejectInspectedExpression(inspection eval.Inspection) error {
 
 	return diag.Errorf(ErrInspectedExpression, inspection.Operand.Range(),
 		"Bicep %s this string before Radius resolves the expression in it. "+
-			"Do this in the module, or with a condition inside the braces.", action)
+			"Move the operation into the module, or use a condition inside the braces.", action)
 }
 
 // reportHiddenExpressions returns a diagnostic if deferring a value keeps expressions from being

@@ -65,7 +65,7 @@ func evaluatorDiagnostics(t *testing.T, expr string) diag.Diagnostics {
 
 func TestEvaluatorReports(t *testing.T) {
 	const tooEarly = " this string before Radius resolves the expression in it. " +
-		"Do this in the module, or with a condition inside the braces."
+		"Move the operation into the module, or use a condition inside the braces."
 
 	tests := []struct {
 		expr  string
@@ -88,7 +88,7 @@ func TestEvaluatorReports(t *testing.T) {
 		{"uniqueString(size)", workspace.ErrInspectedExpression, "Bicep calls uniqueString with" + tooEarly},
 		{
 			"loadTextContent('e.txt')", eval.ErrSkipped,
-			`The file "e.txt" was not passed, so the values from it are not checked. Pass it too.`,
+			`The file "e.txt" was not passed, so the values from it are not checked. Pass that file too.`,
 		},
 		{
 			"dataUri(size)", eval.ErrSkipped,

@@ -258,7 +258,7 @@ func (s *fileSet) find(from *source.File, relative string) (*source.File, error)
 		return file, nil
 	}
 
-	return nil, diag.Newf("Pass it too.")
+	return nil, diag.Newf("Pass that file too.")
 }
 
 // findBySuffix returns the only file whose name ends like a path, or nil. The names that a function

@@ -44,7 +44,8 @@ func (p *parameterFiles) addBicep(file *syntax.File) *syntax.File {
 	src, err := p.files.find(file.Source, file.Using.Text)
 	if err != nil {
 		p.report(diag.Errorf(eval.ErrSkipped, file.Using.Range(),
-			"These parameters are not used, because %s is not among the files. Pass it too, or correct its path.",
+			"These parameters are not used, because %s is not among the files. "+
+				"Pass that file too, or correct its path.",
 			diag.Quote(file.Using.Text)))
 
 		return nil

@@ -202,7 +202,8 @@ func (op operation) selectInteger(args []argument, choose func([]int64) int64) (
 	}
 
 	if len(operands) == 0 {
-		return source.Node{}, op.failf("The functions min and max fail for an empty array. Test it with empty first.")
+		return source.Node{}, op.failf("The functions min and max fail for an empty array. " +
+			"Check the array with empty() first.")
 	}
 
 	integers := make([]int64, len(operands))

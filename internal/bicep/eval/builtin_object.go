@@ -123,8 +123,8 @@ func builtinToObject(op operation, args []argument) (source.Node, error) {
 
 		folded := toUpper(string(key))
 		if taken[folded] {
-			return source.Node{}, op.failf("The function toObject fails, because the element at index %d "+
-				"has the key of an earlier one. Make the keys differ in more than case.", i)
+			return source.Node{}, op.failf("The function toObject fails, because the element at index %d repeats an "+
+				"earlier key. Use keys that are unique regardless of case.", i)
 		}
 
 		taken[folded] = true

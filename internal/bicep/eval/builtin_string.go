@@ -189,7 +189,7 @@ func builtinSplit(op operation, args []argument) (source.Node, error) {
 func builtinReplace(op operation, args []argument) (source.Node, error) {
 	if args[1].string() == "" {
 		return source.Node{}, op.failf("The function replace fails, because the string to replace is empty. " +
-			"Test it with empty first.")
+			"Check the string with empty() first.")
 	}
 
 	parts, err := op.split(args[0], args[1].string())

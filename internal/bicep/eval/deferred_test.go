@@ -111,11 +111,11 @@ var tested = `
 	}{
 		{
 			"hidden", eval.ErrSkipped, "'missing.bicep'",
-			`The file "missing.bicep" was not passed, so the values from it are not checked. Pass it too.`,
+			`The file "missing.bicep" was not passed, so the values from it are not checked. Pass that file too.`,
 		},
 		{
 			"loadJsonContent('missing.json').a", eval.ErrSkipped, "loadJsonContent('missing.json')",
-			`The file "missing.json" was not passed, so the values from it are not checked. Pass it too.`,
+			`The file "missing.json" was not passed, so the values from it are not checked. Pass that file too.`,
 		},
 		{
 			"loadYamlContent('b.json')", eval.ErrSkipped, "loadYamlContent('b.json')",
@@ -136,7 +136,7 @@ var tested = `
 		},
 		{"sizes.M1", eval.ErrUndeclared, "M1", `This value has no element "M1".`},
 		{"tag", eval.ErrUndeclared, "tag", `The file "shared.bicep" does not declare "tag". Did you mean "tags"?`},
-		{"[tested]", eval.ErrInvalid, "[tested]", "This depends on itself."},
+		{"[tested]", eval.ErrInvalid, "[tested]", "This value depends on itself. Remove the circular reference."},
 		{"again(1)", eval.ErrInvalid, "func again(a int) int => again(a)", "This function calls itself."},
 		{
 			"[for a in [1, 2]: if (a > 1) a]", eval.ErrInvalid, "a > 1",

@@ -103,7 +103,7 @@ func (s fileSet) Open(_ *source.File, path string) (*source.File, error) {
 		return file.Source, nil
 	}
 
-	return nil, diag.Newf("Pass it too.")
+	return nil, diag.Newf("Pass that file too.")
 }
 
 func (s fileSet) Parse(file *source.File) *syntax.File { return s[file.Name] }

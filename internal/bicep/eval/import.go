@@ -18,7 +18,7 @@ func (e *Evaluator) open(path string, at syntax.Node) (*source.File, error) {
 	const unavailable = "The file %s was not passed, so the values from it are not checked. %s"
 
 	if e.config.Files == nil {
-		return nil, e.errorf(ErrSkipped, at, unavailable, diag.Quote(path), "Pass it too.")
+		return nil, e.errorf(ErrSkipped, at, unavailable, diag.Quote(path), "Pass that file too.")
 	}
 
 	file, err := e.config.Files.Open(e.file.Source, path)

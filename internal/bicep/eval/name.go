@@ -109,7 +109,8 @@ func (s *scope) evalOnce(initializer syntax.Expr) (source.Node, error) {
 	}
 
 	if s.active[initializer] {
-		return source.Node{}, s.errorf(ErrInvalid, initializer, "This depends on itself.")
+		return source.Node{}, s.errorf(ErrInvalid, initializer, "This value depends on itself. "+
+			"Remove the circular reference.")
 	}
 
 	s.active[initializer] = true

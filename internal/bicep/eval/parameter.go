@@ -63,7 +63,8 @@ func (e *Evaluator) evalParam(param *syntax.Param) (source.Node, error) {
 	}
 
 	if e.active[param] {
-		return source.Node{}, e.errorf(ErrInvalid, param, "This depends on itself.")
+		return source.Node{}, e.errorf(ErrInvalid, param, "This value depends on itself. "+
+			"Remove the circular reference.")
 	}
 
 	e.active[param] = true

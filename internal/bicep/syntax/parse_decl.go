@@ -49,7 +49,7 @@ func (p *parser) parseStatement() []Decl {
 		p.parseInitializer()
 
 	case "}":
-		p.failHere(`This "}" closes nothing. Remove it, or a "}" before it.`)
+		p.failHere(`This "}" has no matching "{". Remove this brace or an earlier one.`)
 
 	default:
 		p.failHere(`Expected a statement here, such as "param", "var" or "resource".`)

@@ -360,8 +360,7 @@ func (p *parser) parseKey() *String {
 // expectColon consumes the colon after a key.
 func (p *parser) expectColon() {
 	if p.at("-") || p.at(".") {
-		p.failHere(`Expected ":" here. ` +
-			`Put a name with anything but letters, digits and _ in single quotes: 'a-b': value.`)
+		p.failHere(`Expected ":" here. Use single quotes around a name that contains special characters: 'a-b': value.`)
 	}
 
 	p.expect(":")

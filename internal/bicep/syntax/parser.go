@@ -203,7 +203,7 @@ func (p *parser) expectName() *token {
 func (p *parser) descend() {
 	p.depth++
 	if p.depth > maxDepth {
-		p.failHere("This is nested too deeply.")
+		p.failHere("This code is nested too deeply. Split it into several declarations.")
 	}
 }
 

@@ -51,7 +51,8 @@ func TestParseErrors(t *testing.T) {
 			"resource a T = {}", "1:12",
 			"Expected the type of the resource here, such as 'Acme.Data/caches@2026-01-01'.",
 		},
-		{"var a = " + strings.Repeat("(", 1000), "1:1009", "This is nested too deeply."},
+		{"var a = " + strings.Repeat("(", 1000), "1:1009", "This code is nested too deeply. " +
+			"Split it into several declarations."},
 		{"type a = {\n  b: string\nvar c = 1", "1:10", `This "{" is never closed.`},
 		{
 			"import { a } form 'b.bicep'", "1:14",
@@ -65,12 +66,12 @@ func TestParseErrors(t *testing.T) {
 		{`var a = { "b": 1 }`, "1:11", "Expected the name of a property here. Bicep strings use single quotes."},
 		{
 			"var a = { b-c: 1 }", "1:12",
-			`Expected ":" here. Put a name with anything but letters, digits and _ in single quotes: 'a-b': value.`,
+			`Expected ":" here. Use single quotes around a name that contains special characters: 'a-b': value.`,
 		},
 		{"var a = 1 2", "1:11", "Expected a line break here."},
 		{"var a 1", "1:8", `Expected "=" here.`},
 		{"var = 1", "1:5", "Expected a name here."},
-		{"}", "1:1", `This "}" closes nothing. Remove it, or a "}" before it.`},
+		{"}", "1:1", `This "}" has no matching "{". Remove this brace or an earlier one.`},
 		{"var a = 'größe😀' 2", "1:18", "Expected a line break here."},
 		{"var a = 18446744073709551616", "1:9", "This integer is too large. Bicep integers have 64 bits."},
 		{"var a = {\n  b: {\n}", "2:6", `This "{" is never closed.`},
