@@ -96,6 +96,9 @@ func TestExamplesMatchDocs(t *testing.T) {
 		quotes[page] = quotedBlocks(page, readFile(t, page))
 	}
 
+	// The rule reference is generated from fixtures, which the tests of package lint run.
+	delete(quotes, "docs/guides/rules.md")
+
 	for path, blocks := range quotes {
 		for _, block := range blocks {
 			if !strings.Contains(transcript, block) {

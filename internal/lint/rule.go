@@ -26,7 +26,8 @@ type Rule struct {
 	// Severity is the severity of all its findings.
 	Severity diag.Severity
 
-	// Doc says what the rule reports and why, in Markdown. The rule reference is generated from it.
+	// Doc says what the rule reports and why that matters, in Markdown. The rule reference shows
+	// all of it, and its first sentence in the index.
 	Doc string
 
 	// Run reports the findings. It may be nil if the rule has Causes.

@@ -5,6 +5,8 @@ package lint_test
 
 import (
 	_ "embed"
+	"maps"
+	"path"
 	"slices"
 	"strings"
 	"testing"
@@ -24,17 +26,56 @@ func TestEveryRuleIsTriggeredByItsFixture(t *testing.T) {
 		t.Run(rule.ID, func(t *testing.T) {
 			c := fixture.Load(t, "testdata/rules/"+rule.ID+".txtar")[0]
 
-			report, err := lint.Run(load(t, c.Options, c.Inputs), c.Option("environment"))
-			findings := report.Findings
-			if err != nil {
-				t.Fatal(err)
-			}
-
+			findings := lintCase(t, c)
 			if !slices.ContainsFunc(findings, func(d *diag.Diagnostic) bool { return d.Rule == rule.ID }) {
 				t.Errorf("%s does not trigger the rule; findings:\n%s", c.Path, fixture.Lines(findings...))
 			}
 		})
 	}
+}
+
+const ruleFixtures = "testdata/rules/*.txtar"
+
+func TestFixedExamplesHaveNoFindings(t *testing.T) {
+	fixture.Run(t, ruleFixtures, func(t *testing.T, c *fixture.Case) {
+		maps.Copy(c.Inputs, c.Fixed)
+
+		if findings := lintCase(t, c); len(findings) > 0 {
+			t.Errorf("%s still has findings with its fixed/ files:\n%s", c.Path, fixture.Lines(findings...))
+		}
+	})
+}
+
+// The rule reference suggests a directive for findings in .bicep and .bicepparam files.
+func TestDirectivesSuppressExamples(t *testing.T) {
+	fixture.Run(t, ruleFixtures, func(t *testing.T, c *fixture.Case) {
+		isInBicep := func(d *diag.Diagnostic) bool { return strings.HasPrefix(path.Ext(d.Range.File), ".bicep") }
+
+		// Inserting from the end keeps the line numbers of the other findings valid.
+		for _, d := range slices.Backward(lintCase(t, c)) {
+			if isInBicep(d) {
+				lines := strings.Split(c.Inputs[d.Range.File], "\n")
+				lines = slices.Insert(lines, d.Range.Start.Line-1, "#disable-next-line "+d.Rule)
+				c.Inputs[d.Range.File] = strings.Join(lines, "\n")
+			}
+		}
+
+		if findings := lintCase(t, c); slices.ContainsFunc(findings, isInBicep) {
+			t.Errorf("%s still has findings with directives:\n%s", c.Path, fixture.Lines(findings...))
+		}
+	})
+}
+
+// lintCase returns the findings about the inputs of a fixture.
+func lintCase(t *testing.T, c *fixture.Case) diag.Diagnostics {
+	t.Helper()
+
+	report, err := lint.Run(load(t, c.Options, c.Inputs), c.Option("environment"))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	return report.Findings
 }
 
 func TestRulesAreWellFormed(t *testing.T) {
