@@ -33,6 +33,7 @@ type reader struct {
 	// imports counts the names under which each resolved path has been imported.
 	imports map[string]int
 
+	walked   []string // the named directories
 	roots    []string // the directories that imports may reach
 	excluded []string // paths and patterns, relative to the working directory
 	stderr   io.Writer
@@ -55,7 +56,9 @@ func readPaths(paths, excluded []string, stderr io.Writer) (*reader, error) {
 	}
 
 	for _, name := range paths {
-		if !isDirectory(name) {
+		if isDirectory(name) {
+			r.walked = append(r.walked, name)
+		} else {
 			name = "."
 		}
 
@@ -75,7 +78,7 @@ func readPaths(paths, excluded []string, stderr io.Writer) (*reader, error) {
 }
 
 func (r *reader) addPath(name string) error {
-	target, err := resolve(name)
+	target, err := realPath(name)
 	if err != nil {
 		return readError(name, err)
 	}
@@ -144,7 +147,7 @@ func (r *reader) checkLink(name string) error {
 		return nil
 	}
 
-	for _, root := range r.roots {
+	for _, root := range r.walked {
 		if target, _, err := resolveBelow(root, name); err == nil && !isHiddenPath(target) {
 			return nil
 		}
@@ -168,7 +171,7 @@ func (r *reader) noteUnused(paths []string, ws *workspace.Workspace) {
 	}
 
 	for _, name := range paths {
-		if target, err := resolve(name); err == nil && !contributes[target] {
+		if target, err := realPath(name); err == nil && !contributes[target] {
 			r.note(diag.Quote(name) +
 				" was not checked: it has no recipe pack, environment, application or resource type.")
 		}
@@ -223,7 +226,7 @@ func (r *reader) openBelow(root, name string) (*source.File, error) {
 		return nil, err
 	}
 
-	target, err := resolve(name)
+	target, err := realPath(name)
 	if err != nil {
 		return nil, readError(name, err)
 	}

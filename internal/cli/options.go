@@ -81,9 +81,9 @@ func (o *options) parse(flags *flag.FlagSet, args []string) error {
 	return configErr
 }
 
-// run loads the workspace that the options describe, and calls command with it and the
-// reader of its files, both under a [watchdog]. It returns the exit status, or the reason why the
-// command could not run. Notes about skipped files go to stderr.
+// run loads the workspace that the options describe, and calls command with it and the reader of
+// its files, both under a [watchdog]. It returns the exit status, or the reason why the command
+// could not run. Notes about skipped files go to stderr.
 func (o *options) run(stderr io.Writer, command func(*workspace.Workspace, *reader) (int, error)) (int, error) {
 	parameters, err := parseParameters(o.parameterArgs)
 	if err != nil {
@@ -100,6 +100,7 @@ func (o *options) run(stderr io.Writer, command func(*workspace.Workspace, *read
 		return exitFailure, err
 	}
 
+	// A directory of types is usually a clone of a catalog, whose packs are not the user's either.
 	r, err := readPaths(o.paths, slices.Concat(o.exclude, o.types), stderr)
 	if err != nil {
 		return exitFailure, err
@@ -108,7 +109,7 @@ func (o *options) run(stderr io.Writer, command func(*workspace.Workspace, *read
 	r.watchdog.fund(types...)
 
 	// The configuration describes the whole working directory, and not just a part of it.
-	isPartial := !slices.Contains(o.paths, ".")
+	isPartial := !slices.ContainsFunc(o.paths, func(name string) bool { return relativePath(".", name) == "." })
 
 	return r.watchdog.run(func() (int, error) {
 		modules, err := readModules(locations, &r.watchdog)

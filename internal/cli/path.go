@@ -78,14 +78,14 @@ func resolveBelow(directory, name string) (string, fs.FileInfo, error) {
 		return "", nil, err
 	}
 
-	base, baseErr := resolve(directory)
-	target, targetErr := resolve(name)
+	base, baseErr := realPath(directory)
+	target, targetErr := realPath(name)
 
 	return relativePath(base, target), info, errors.Join(baseErr, targetErr)
 }
 
-// resolve returns the absolute path of a file, without links.
-func resolve(name string) (string, error) {
+// realPath returns the absolute path of a file, without links.
+func realPath(name string) (string, error) {
 	if filepath.IsAbs(name) {
 		return filepath.EvalSymlinks(name)
 	}

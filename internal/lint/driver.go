@@ -53,7 +53,9 @@ func Run(ws *workspace.Workspace, environments ...string) (Report, *diag.Diagnos
 	}}
 
 	checksOnlyTypes := len(environments) == 0 && !ws.DeclaresPacks() && len(ws.Types.Names()) > 0
-	if len(m.recipes)+len(findings)+report.Resources.Checked == 0 && !checksOnlyTypes {
+	nothingChecked := len(m.recipes) == 0 && len(findings) == 0 && report.Resources.Checked == 0
+
+	if nothingChecked && !checksOnlyTypes {
 		if report.Resources.Legacy > 0 {
 			return Report{}, diag.Newf(
 				"The files use only the older resource types Applications.*, which are not checked.")

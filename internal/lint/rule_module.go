@@ -208,8 +208,8 @@ func checkRequiredInputs(pass *Pass, r *recipe) {
 	sources := []source.Node{r.Parameters}
 
 	// A pack may leave inputs to its environments. Each one that is known to use the pack is
-	// checked on its own, and any other may use it.
-	if !r.Environment.Range.IsValid() {
+	// checked on its own. If there is none, the overrides of all environments count.
+	if !r.Environment.IsDeclared() {
 		if slices.ContainsFunc(pass.ws.Environments, r.sharesPackWith) {
 			return
 		}

@@ -24,8 +24,8 @@ var templateKinds = map[string]value.Kind{
 	"array":        value.KindArray,
 }
 
-// readTemplates returns the interface of a Bicep module in its compiled form.
-func readTemplates(templates []source.Node) *Module {
+// readARM returns the interface of a Bicep module in its compiled form.
+func readARM(templates []source.Node) *Module {
 	m := newModule(Bicep)
 
 	for _, template := range templates {

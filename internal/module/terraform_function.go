@@ -39,9 +39,9 @@ var functions = map[string]function.Function{
 	"element":         stdlib.ElementFunc,
 	"flatten":         stdlib.FlattenFunc,
 	"floor":           stdlib.FloorFunc,
-	"format":          stdlib.FormatFunc,
+	"format":          withBoundedWidth(stdlib.FormatFunc),
 	"formatdate":      stdlib.FormatDateFunc,
-	"formatlist":      stdlib.FormatListFunc,
+	"formatlist":      withBoundedWidth(stdlib.FormatListFunc),
 	"join":            stdlib.JoinFunc,
 	"jsondecode":      stdlib.JSONDecodeFunc,
 	"jsonencode":      stdlib.JSONEncodeFunc,
@@ -132,6 +132,22 @@ func variadic(impl implementation) function.Function {
 	}
 
 	return function.New(spec)
+}
+
+// hugeWidth matches a format verb whose width or precision has more than four digits.
+var hugeWidth = regexp.MustCompile(`%[^a-zA-Z%]*\d{5}`)
+
+// withBoundedWidth returns a format function whose result is unknown for a [hugeWidth], which could
+// exhaust the memory in a single step.
+func withBoundedWidth(format function.Function) function.Function {
+	return variadic(func(args []cty.Value) (cty.Value, error) {
+		hasKnownString := len(args) > 0 && args[0].Type() == cty.String && args[0].IsKnown() && !args[0].IsNull()
+		if hasKnownString && hugeWidth.MatchString(args[0].AsString()) {
+			return cty.DynamicVal, nil
+		}
+
+		return format.Call(args)
+	})
 }
 
 func stringPredicate(test func(s, part string) bool) function.Function {

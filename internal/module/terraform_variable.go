@@ -28,16 +28,19 @@ type variable struct {
 // validate takes the steps that Terraform takes: it applies the defaults, converts the value, and
 // evaluates the validation blocks.
 func (v *variable) validate(given value.Value) []resourcetype.Violation {
-	// Package cty panics on some collections of mixed types. Nothing is certain about those.
-	defer func() { _ = recover() }()
-
 	given = evaluateTemplates(given)
 
 	if violations := checkType(v.constraint, nil, given); len(violations) > 0 {
 		return violations
 	}
 
-	argument := toCty(given)
+	return v.checkArgument(toCty(given))
+}
+
+func (v *variable) checkArgument(argument cty.Value) []resourcetype.Violation {
+	// Package cty panics on some collections of mixed types. Nothing is certain about those.
+	defer func() { _ = recover() }()
+
 	if v.defaults != nil {
 		argument = v.defaults.Apply(argument)
 	}

@@ -33,8 +33,9 @@ func (t Template) completeErrors() {
 			continue
 		}
 
-		// The "}}" may belong to an object around the expression, or to a template after it. If
-		// there is a spare one later on, that template is inside the expression instead.
+		// The "}}" may belong to an object around the expression, or to a template after it. An
+		// unmatched "}}" later in the string means that the inner "{{...}}" is nested in this
+		// expression instead.
 		endsOuter := openSoFar > 0 && openAtEnd > 0
 		hasSpare := openSoFar == 0 && openAtEnd <= -len(closing)
 		endsOther := hasStrayBraces(e.Source, hasSpare)

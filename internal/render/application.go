@@ -88,7 +88,7 @@ func Application(ws *workspace.Workspace, options Options) Result {
 			continue
 		}
 
-		d := deployOnly(ws, entrypoint, options)
+		d := deployToSoleTarget(ws, entrypoint, options)
 		result.Mistakes = append(result.Mistakes, d.mistakes...)
 		result.Obstacles = append(result.Obstacles, d.obstacles...)
 
@@ -120,10 +120,10 @@ func Application(ws *workspace.Workspace, options Options) Result {
 	return result
 }
 
-// deployOnly deploys an entrypoint to its only target. If the user has a choice to make, the result
-// has an obstacle that says so.
-func deployOnly(ws *workspace.Workspace, entrypoint *workspace.Entrypoint, options Options) *deployment {
-	targets, err := targetsOf(ws, entrypoint, options)
+// deployToSoleTarget deploys an entrypoint to its only target. If the user has a choice to make,
+// the result has an obstacle that says so.
+func deployToSoleTarget(ws *workspace.Workspace, entrypoint *workspace.Entrypoint, options Options) *deployment {
+	targets, err := candidateTargets(ws, entrypoint, options)
 	if err != nil {
 		return &deployment{obstacles: diag.Diagnostics{err}}
 	}

@@ -48,7 +48,7 @@ func Check(ws *workspace.Workspace, selectors ...string) (*Report, *diag.Diagnos
 		var targets []target
 
 		for _, selector := range selectors {
-			selected, err := targetsOf(ws, entrypoint, Options{Environment: selector})
+			selected, err := candidateTargets(ws, entrypoint, Options{Environment: selector})
 			if err != nil {
 				return nil, err
 			}
@@ -100,7 +100,7 @@ func (c *checker) check(entrypoint *workspace.Entrypoint, targets []target) {
 		c.Diagnostics = append(c.Diagnostics, tally.Qualify(diagnostic, len(environments)))
 	}
 
-	for _, diagnostic := range checkLiterals(c.ws, entrypoint, targets[0]) {
+	for _, diagnostic := range checkAlternatives(c.ws, entrypoint, targets[0]) {
 		if !reported[diagnostic.Range] {
 			c.Diagnostics = append(c.Diagnostics, diagnostic)
 		}
@@ -127,9 +127,9 @@ func (c *checker) count(resources []*resource) {
 	}
 }
 
-// checkLiterals validates the resources and branches that other values of the parameters would
+// checkAlternatives validates the resources and branches that other values of the parameters would
 // select. It evaluates the entrypoint as if no parameter had a default.
-func checkLiterals(ws *workspace.Workspace, entrypoint *workspace.Entrypoint, t target) diag.Diagnostics {
+func checkAlternatives(ws *workspace.Workspace, entrypoint *workspace.Entrypoint, t target) diag.Diagnostics {
 	// Without parameters, conditions hardly ever have two outcomes.
 	hasChoices := slices.ContainsFunc(entrypoint.File.Decls, func(decl syntax.Decl) bool {
 		_, isParam := decl.(*syntax.Param)

@@ -18,7 +18,7 @@ func (d *deployment) context(r *resource) value.Value {
 
 	// If nothing ties the resource or its pack to the environment, they may be meant for another
 	// one, which has the providers that this one lacks.
-	isAssumed := !r.target.certain && !slices.Contains(r.target.environment.Packs, r.recipe.Pack)
+	isAssumed := !r.target.named && r.usesUnattachedPack()
 
 	for section, input := range sections {
 		if isAssumed && value.IsNull(input) {

@@ -6,6 +6,7 @@ package render
 import (
 	"cmp"
 	"errors"
+	"regexp"
 	"strings"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/eval"
@@ -162,11 +163,18 @@ func (d *deployment) checkModule(call *eval.Instance) {
 	}
 }
 
+// radiusIDName matches the usual names of a parameter that takes an environment or an application.
+var radiusIDName = regexp.MustCompile(`(?i)^(radius)?(env|environment|app|application)(id)?$`)
+
 // passesRadiusID reports whether the parameters of a module include an environment or an
 // application.
 func passesRadiusID(params source.Node) bool {
-	for _, name := range []string{"environment", "application"} {
-		if !value.IsKnown(value.Lookup(params.Value, name)) {
+	if !value.IsKnown(params.Value) || value.IsOpen(params.Value) {
+		return true
+	}
+
+	for name, argument := range params.Fields() {
+		if radiusIDName.MatchString(name) && !value.IsKnown(argument.Value) {
 			return true
 		}
 	}

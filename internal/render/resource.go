@@ -4,6 +4,7 @@
 package render
 
 import (
+	"errors"
 	"fmt"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/eval"
@@ -211,7 +212,7 @@ func (r *resource) storedProperties() value.Value {
 		return r.openObjectAt("properties", eval.ErrDeployTime).With(stored)
 	}
 
-	return stored
+	return r.openObjectAt("properties", eval.ErrOptionalKeys).With(stored)
 }
 
 // existingProperties returns the properties of an existing resource, of which only the types are
@@ -278,6 +279,11 @@ func (r *resource) connectedProperties() value.Value {
 	stored := value.Lookup(r.reference, "properties")
 	if r.schema == nil {
 		return stored
+	}
+
+	// An expression can only read keys, and each one that may be omitted is deferred.
+	if errors.Is(value.OpenReason(stored), eval.ErrOptionalKeys) {
+		stored = value.MapOf(stored)
 	}
 
 	return with(r.schema.Redact(stored), value.Map{"secrets": r.secrets()})

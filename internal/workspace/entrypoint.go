@@ -26,7 +26,7 @@ type Entrypoint struct {
 	// file. It asks the user to choose.
 	Ambiguity *diag.Diagnostic
 
-	// OnlyPlatform reports whether the file and its modules declare nothing but packs and
+	// OnlyPlatform reports whether the file has no modules, and declares only packs and
 	// environments.
 	OnlyPlatform bool
 

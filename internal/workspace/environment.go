@@ -31,6 +31,9 @@ type Environment struct {
 	ambiguity *diag.Diagnostic
 }
 
+// IsDeclared reports whether a file of the workspace declares the environment.
+func (e *Environment) IsDeclared() bool { return e.Range.IsValid() }
+
 // Providers returns the property "providers", as written.
 func (e *Environment) Providers() source.Node { return e.Properties.Get("providers") }
 
@@ -113,8 +116,12 @@ func (e *Environment) Recipe(resourceType string, packs ...*Pack) (*Recipe, *dia
 		match = cmp.Or(match, recipe)
 	}
 
-	if match == nil || len(e.blockers) > 0 || e.ambiguity != nil {
-		return nil, cmp.Or(e.ambiguity, cmp.Or(e.blockers...))
+	if err := cmp.Or(e.ambiguity, cmp.Or(e.blockers...)); err != nil {
+		return nil, err
+	}
+
+	if match == nil {
+		return nil, nil
 	}
 
 	merged, err := e.merge(match)
@@ -297,7 +304,7 @@ func (w *Workspace) selectOne(selector string) (*Environment, *diag.Diagnostic) 
 			return nil, err
 		}
 
-		selected = slices.CompactFunc(slices.Clone(all), (*Environment).equals)
+		selected = distinct(all)
 	}
 
 	switch {
@@ -307,7 +314,7 @@ func (w *Workspace) selectOne(selector string) (*Environment, *diag.Diagnostic) 
 		return nil, Tie(diag.Range{}, &selected[0].Declaration, &selected[1].Declaration)
 	}
 
-	packs := slices.CompactFunc(slices.Clone(w.Packs), (*Pack).equals)
+	packs := distinct(w.Packs)
 
 	for i := 1; i < len(packs); i++ {
 		previous, current := packs[i-1].Entrypoint, packs[i].Entrypoint

@@ -35,8 +35,8 @@ func (d *Declaration) deployedFrom() string {
 	return d.Entrypoint.File.Source.Name
 }
 
-// Nearest returns the candidates that are nearest to a file, without those that equal an earlier
-// one. It prefers the declarations of the given entrypoint, which may be nil.
+// Nearest returns the candidates that are nearest to a file, without copies (see [distinct]). It
+// prefers the declarations of the given entrypoint, which may be nil.
 func Nearest[T declared[T]](candidates []T, file string, entrypoint *Entrypoint) []T {
 	// A declaration in a shared module belongs to the project that calls the module.
 	nearest := source.Nearest(file, candidates, func(c T) string { return c.declaration().deployedFrom() })
@@ -49,7 +49,30 @@ func Nearest[T declared[T]](candidates []T, file string, entrypoint *Entrypoint)
 		nearest = own
 	}
 
-	return slices.CompactFunc(nearest, T.equals)
+	return distinct(nearest)
+}
+
+// distinct returns the declarations without those that equal the first one with their name. That
+// suffices to tell whether a name is ambiguous, and takes linear time.
+func distinct[T declared[T]](all []T) []T {
+	var kept []T
+
+	first := map[string]T{}
+
+	for _, candidate := range all {
+		name := candidate.declaration().Name
+
+		earlier, isRepeated := first[name]
+		if !isRepeated {
+			first[name] = candidate
+		}
+
+		if !isRepeated || !candidate.equals(earlier) {
+			kept = append(kept, candidate)
+		}
+	}
+
+	return kept
 }
 
 func (p *Pack) equals(other *Pack) bool {
@@ -62,19 +85,29 @@ func (e *Environment) equals(other *Environment) bool {
 
 // equals reports whether two declarations have the same name and properties.
 func (d *Declaration) equals(other *Declaration) bool {
-	// A deferred value is represented by its source code. It is wrapped so that it equals no
-	// string.
-	normalize := func(d *Declaration) value.Value {
-		return value.Transform(d.Properties.Value, func(_ *value.Path, leaf value.Value) value.Value {
-			if deferred, ok := leaf.(*value.Deferred); ok {
-				return value.List{value.String(deferred.Source)}
-			}
+	return d.Name == other.Name && sameNode(d.Properties, other.Properties)
+}
 
-			return nil
-		})
+// sameNode reports whether two values are equal. It compares deferred parts by their source code.
+func sameNode(a, b source.Node) bool {
+	switch v := a.Value.(type) {
+	case *value.Deferred:
+		other, ok := b.Value.(*value.Deferred)
+		return ok && v.Source == other.Source
+
+	case value.Array:
+		return b.IsArray() && slices.EqualFunc(a.Items(), b.Items(), sameNode)
+
+	case value.Object:
+		sameField := func(x, y string) bool { return x == y && sameNode(a.Get(x), b.Get(y)) }
+		sameEntry := func(x, y source.Entry) bool { return x.Label == y.Label && sameNode(x.Node, y.Node) }
+
+		return b.IsObject() &&
+			slices.EqualFunc(a.Keys(), b.Keys(), sameField) && slices.EqualFunc(a.Rest(), b.Rest(), sameEntry)
+
+	default:
+		return value.Equal(a.Value, b.Value)
 	}
-
-	return d.Name == other.Name && value.Equal(normalize(d), normalize(other))
 }
 
 // Tie returns the diagnostic for a reference at rng that fits two declarations equally well. Its
@@ -113,8 +146,8 @@ func (w *Workspace) EnvironmentNames() []string {
 }
 
 // Select returns the environments with the given name, ID or else address, or an error if there are
-// none. An ID selects nothing without an error if the workspace has no environments, since that one
-// is deployed already.
+// none. An ID selects nothing without an error if the workspace has no environments, because it
+// then refers to an environment that is deployed elsewhere.
 func (w *Workspace) Select(selector string) ([]*Environment, *diag.Diagnostic) {
 	selected := w.EnvironmentsNamed(selector)
 	if len(selected) == 0 {

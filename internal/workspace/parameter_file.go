@@ -37,13 +37,20 @@ func newParameterFiles(l *loader) *parameterFiles {
 // addBicep adds a .bicepparam file. It returns the file that its using statement names, or nil if
 // that is not a local file or is not available.
 func (p *parameterFiles) addBicep(file *syntax.File) *syntax.File {
+	// Without an intact using statement, it is not known whose parameters these are.
+	if file.Using.Text == "" && len(file.Errors) > 0 {
+		p.reportOrphan(diag.Errorf(eval.ErrSkipped, file.Errors[0].Range,
+			"These parameters are not used, because the file has no valid using statement, "+
+				"such as using 'app.bicep'."))
+	}
+
 	if !file.Using.IsLocalBicep() {
 		return nil
 	}
 
 	src, err := p.files.find(file.Source, file.Using.Text)
 	if err != nil {
-		p.report(diag.Errorf(eval.ErrSkipped, file.Using.Range(),
+		p.reportOrphan(diag.Errorf(eval.ErrSkipped, file.Using.Range(),
 			"These parameters are not used, because %s is not among the files. "+
 				"Pass that file too, or correct its path.",
 			diag.Quote(file.Using.Text)))
@@ -60,6 +67,12 @@ func (p *parameterFiles) addBicep(file *syntax.File) *syntax.File {
 	})
 
 	return target
+}
+
+// reportOrphan reports a .bicepparam file that applies to no file.
+func (p *parameterFiles) reportOrphan(d *diag.Diagnostic) {
+	p.report(d)
+	p.orphans = append(p.orphans, d)
 }
 
 // addJSON adds each JSON parameter file to the root in its directory that declares all of its
@@ -149,7 +162,7 @@ func jsonArguments(parameters source.Node) source.Node {
 // UnusedParameterFiles returns a diagnostic for each parameter file that looks meant for an
 // entrypoint but does not apply to it. It omits those that are an [Entrypoint.Ambiguity].
 func (w *Workspace) UnusedParameterFiles() diag.Diagnostics {
-	var unused diag.Diagnostics
+	unused := slices.Clone(w.orphans)
 
 	for _, entrypoint := range w.Entrypoints {
 		for _, d := range entrypoint.Diagnostics {

@@ -99,15 +99,16 @@ type Workspace struct {
 	files              *fileSet
 	omitSecure         bool
 	recipeTypes        []string
+	orphans            diag.Diagnostics          // about .bicepparam files that apply to no file
 	environmentsByName map[string][]*Environment // keyed in lower case
 	packsByType        map[string][]*Pack        // keyed in lower case
 	overrides          map[string][]source.Node  // see [Workspace.Overrides]
-	disabledPack       string                    // the symbol of a pack whose condition is false, if any
+	disabledPack       string                    // the address of a pack whose condition is false, if any
 }
 
 // Load reads recipe packs, environments and applications in Bicep, packs and environments in the
-// JSON of the Radius API, and manifests of resource types. It ignores any other file, unless one of
-// those imports it.
+// JSON of the Radius API, manifests of resource types, and parameter files. It ignores any other
+// file, unless one of those imports it.
 //
 // A mistake in a file is not an error, but one of [Workspace.Diagnostics]. Load returns an error if
 // none of the files is relevant, or if an option names a parameter or a module that no file has.

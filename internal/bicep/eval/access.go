@@ -4,7 +4,7 @@
 package eval
 
 import (
-	"strings"
+	"errors"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/syntax"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
@@ -122,7 +122,7 @@ func property(object source.Node, name string) source.Node {
 	}
 
 	for _, key := range object.Keys() {
-		if strings.EqualFold(key, name) {
+		if toUpper(key) == toUpper(name) {
 			return object.Get(key)
 		}
 	}
@@ -132,7 +132,8 @@ func property(object source.Node, name string) source.Node {
 
 // missingElement returns the result of an access to an element that base does not have now.
 func (s *scope) missingElement(access *syntax.Access, base source.Node, name string) (source.Node, error) {
-	if err := requireKnown(base); err != nil {
+	hasAllKeys := len(base.Rest()) == 1 && errors.Is(base.Rest()[0].Reason, ErrOptionalKeys)
+	if err := requireKnown(base); err != nil && !hasAllKeys {
 		return source.Node{}, err
 	}
 
@@ -145,7 +146,7 @@ func (s *scope) missingElement(access *syntax.Access, base source.Node, name str
 		return source.Node{}, ErrDeployTime
 
 	default:
-		if err := s.at(access).search(name, base.Keys()); err != nil {
+		if err := s.at(access).payToSearch(name, base.Keys()); err != nil {
 			return source.Node{}, err
 		}
 

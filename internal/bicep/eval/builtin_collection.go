@@ -5,7 +5,6 @@ package eval
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -59,7 +58,7 @@ func builtinContains(_ operation, args []argument) (source.Node, error) {
 	case !isString || value.IsNull(container.Value):
 		return source.Node{}, ErrUnsupported
 	case container.IsObject():
-		return containsKey(container.Node, text)
+		return boolOf(property(container.Node, text).Exists()), nil
 	default:
 		contained = slices.ContainsFunc(knownRuns(container.text()), func(run string) bool {
 			return strings.Contains(run, text)
@@ -71,17 +70,6 @@ func builtinContains(_ operation, args []argument) (source.Node, error) {
 	}
 
 	return boolOf(false), requireWhollyKnown(container.Node, item)
-}
-
-// containsKey implements contains for an object. A deployed resource has only those of its deferred
-// properties that turn out to be set.
-func containsKey(object source.Node, key string) (source.Node, error) {
-	element := property(object, key)
-	if reason := requireKnown(element); errors.Is(reason, ErrDeployTime) {
-		return source.Node{}, ErrDeployTime
-	}
-
-	return boolOf(element.Exists()), nil
 }
 
 // equalTo returns a function that reports whether a node is known to equal item.
@@ -424,13 +412,13 @@ func builtinIntersection(op operation, args []argument) (source.Node, error) {
 	case isMixed || !kind.IsCollection():
 		return source.Node{}, ErrUnsupported
 	case kind == value.KindObject:
-		return intersectObjects(args), op.copy(args[0].Node)
+		return intersectObjects(args), op.payToCopy(args[0].Node)
 	}
 
 	common := args[0].Items()
 
 	for _, other := range args[1:] {
-		if err := op.create(len(common) + length(other.Node)); err != nil {
+		if err := op.payToCreate(len(common) + length(other.Node)); err != nil {
 			return source.Node{}, err
 		}
 

@@ -68,7 +68,7 @@ func builtinItems(op operation, args []argument) (source.Node, error) {
 		fields := map[string]source.Node{"key": keyNode(object, key), "value": object.Get(key)}
 		pair := source.Node{Value: &source.Object{Fields: fields}, Range: object.Get(key).Key}
 
-		if err := op.copy(pair); err != nil {
+		if err := op.payToCopy(pair); err != nil {
 			return source.Node{}, err
 		}
 
@@ -100,7 +100,7 @@ func builtinToObject(op operation, args []argument) (source.Node, error) {
 		return source.Node{}, err
 	}
 
-	if err := op.read(keys...); err != nil {
+	if err := op.payToRead(keys...); err != nil {
 		return source.Node{}, err
 	}
 
@@ -134,7 +134,7 @@ func builtinToObject(op operation, args []argument) (source.Node, error) {
 	return nodeOf(object), nil
 }
 
-// intersectObjects returns the elements that all of the wholly known objects have. Unlike
+// intersectObjects returns the elements common to all objects, which must be wholly known. Unlike
 // elsewhere, the case of keys matters.
 func intersectObjects(objects []argument) source.Node {
 	common := maps.Collect(objects[0].Fields())
@@ -172,7 +172,7 @@ func (op operation) merge(objects []source.Node, combine combiner) (source.Node,
 
 	for _, object := range objects {
 		keys, keysErr := orderedKeys(object)
-		if err := cmp.Or(checkSpread(object, value.KindObject), keysErr, op.copy(object)); err != nil {
+		if err := cmp.Or(checkSpread(object, value.KindObject), keysErr, op.payToCopy(object)); err != nil {
 			return source.Node{}, err
 		}
 

@@ -111,7 +111,7 @@ func indexInString(args []argument, find func(s, substring string) int) (source.
 
 func builtinJSON(op operation, args []argument) (source.Node, error) {
 	// An element can be as short as a digit and a comma.
-	if err := op.create(len(args[0].string()) / len("0,")); err != nil {
+	if err := op.payToCreate(len(args[0].string()) / len("0,")); err != nil {
 		return source.Node{}, err
 	}
 
@@ -259,7 +259,7 @@ func (op operation) joinStrings(parts ...source.Node) (source.Node, error) {
 			return source.Node{}, err
 		}
 
-		if err := op.copy(text); err != nil {
+		if err := op.payToCopy(text); err != nil {
 			return source.Node{}, err
 		}
 
@@ -281,7 +281,7 @@ func builtinFormat(op operation, args []argument) (source.Node, error) {
 	var parts []source.Node
 
 	for offset := 0; offset < len(text); {
-		if err := op.create(1); err != nil {
+		if err := op.payToCreate(1); err != nil {
 			return source.Node{}, err
 		}
 

@@ -38,7 +38,7 @@ func (s *scope) evalCall(call *syntax.Call) (source.Node, error) {
 	}
 
 	args := s.evalArgs(call)
-	if err := s.at(call).read(args...); err != nil {
+	if err := s.at(call).payToRead(args...); err != nil {
 		return source.Node{}, err
 	}
 
@@ -139,7 +139,7 @@ func (s *scope) callBuiltin(call *syntax.Call, function builtin) (source.Node, e
 	}
 
 	op := s.at(call)
-	if err := op.read(nodesOf(args)...); err != nil {
+	if err := op.payToRead(nodesOf(args)...); err != nil {
 		return source.Node{}, err
 	}
 
@@ -157,7 +157,7 @@ func (s *scope) callBuiltin(call *syntax.Call, function builtin) (source.Node, e
 		return source.Node{}, err
 	}
 
-	if err := op.copy(result); err != nil {
+	if err := op.payToCopy(result); err != nil {
 		return source.Node{}, err
 	}
 

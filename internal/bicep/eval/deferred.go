@@ -6,6 +6,7 @@ package eval
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"slices"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/syntax"
@@ -18,6 +19,10 @@ import (
 var (
 	// ErrDeployTime means that the value exists only once something is deployed.
 	ErrDeployTime = errors.New("deploy-time value")
+
+	// ErrOptionalKeys is the reason why an object is open if a deployment adds no keys to it, but
+	// may omit some. Reading any other key is an error.
+	ErrOptionalKeys = fmt.Errorf("optional keys: %w", ErrDeployTime)
 
 	// ErrUnsupported means that this package does not compute the operation for the given operands.
 	// Usually they are invalid, which the Bicep compiler reports.
@@ -169,7 +174,7 @@ func (s *scope) deferred(expr syntax.Expr, reason error) source.Node {
 	}
 
 	if d := diagnosticIn(reason); d != nil {
-		return s.placeholder(expr, cmp.Or(s.at(expr).create(sizeOf(value.String(d.Message))), reason))
+		return s.placeholder(expr, cmp.Or(s.at(expr).payToCreate(sizeOf(value.String(d.Message))), reason))
 	}
 
 	deferral, err := s.describeDeferral(expr, reason)
@@ -191,7 +196,7 @@ func (s *scope) deferred(expr syntax.Expr, reason error) source.Node {
 	if ternary, ok := expr.(*syntax.Ternary); ok {
 		n.Branches = []source.Node{s.element(ternary.Then, ternary.Then), s.element(ternary.Else, ternary.Else)}
 
-		if err := s.at(expr).read(n.Branches...); err != nil {
+		if err := s.at(expr).payToRead(n.Branches...); err != nil {
 			return s.placeholder(expr, err)
 		}
 	}
@@ -223,7 +228,7 @@ func (s *scope) kindOf(expr syntax.Expr) value.Kind {
 // placeholder returns a deferred value that shows the source code of expr.
 func (s *scope) placeholder(expr syntax.Expr, reason error) source.Node {
 	deferred := &value.Deferred{Source: "${" + s.file.Source.Code(expr.Range()) + "}", Reason: reason}
-	if err := s.at(expr).create(sizeOf(deferred)); err != nil {
+	if err := s.at(expr).payToCreate(sizeOf(deferred)); err != nil {
 		deferred.Reason = err
 	}
 
@@ -266,5 +271,5 @@ func (s *scope) describeDeferral(expr syntax.Expr, reason error) (Deferral, erro
 
 	op := s.at(expr)
 
-	return deferral, cmp.Or(op.create(len(traversed)), op.read(traversed...))
+	return deferral, cmp.Or(op.payToCreate(len(traversed)), op.payToRead(traversed...))
 }

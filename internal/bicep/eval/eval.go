@@ -7,11 +7,11 @@
 // [value.Deferred], and the values around it are not affected. Its reason is, or joins, the
 // following errors:
 //
-//   - an [*UnsetParameterError], [*UnknownFunctionError], [ErrDeployTime] or
-//     [ErrUnsupported], none of which means that the file is invalid;
-//   - a [*diag.Diagnostic] that the user should see, which [Diagnostics] collects.
-//     Its cause is [ErrUndeclared], [ErrInvalid], [ErrFailingCall], [ErrSkipped],
-//     [source.ErrSyntax] or [source.ErrTooComplex], unless a hook of the [Config] returned it.
+//   - an [*UnsetParameterError], [*SecureParameterError], [*UnknownFunctionError],
+//     [ErrDeployTime] or [ErrUnsupported], none of which means that the file is invalid;
+//   - a [*diag.Diagnostic] that the user should see, which [Diagnostics] collects. Its cause is
+//     one of those that this package declares, [source.ErrSyntax] or [source.ErrTooComplex];
+//   - whatever a hook of the [Config] returned.
 //
 // An expression that depends on an unknown parameter is unknown.
 package eval
@@ -158,9 +158,9 @@ type scope struct {
 	// locals holds the variables of enclosing loops, lambdas and functions.
 	locals map[string]source.Node
 
-	// inDefault reports whether the expression supplies the value of a parameter: as its default,
-	// in a parameter file or in a module call.
-	inDefault bool
+	// suppliesParameter reports whether the expression supplies the value of a parameter: as its
+	// default, in a parameter file or in a module call.
+	suppliesParameter bool
 }
 
 // bind returns a nested scope in which names refer to values, pair by pair.
@@ -212,7 +212,7 @@ func (s *scope) eval(expr syntax.Expr) (n source.Node, err error) {
 		n = nodeOf(expr.Value)
 	case *syntax.String:
 		n = s.buildString(expr, s.interpolate)
-		err = s.at(expr).create(sizeOf(n.Value) + len(expr.Chunks))
+		err = s.at(expr).payToCreate(sizeOf(n.Value) + len(expr.Chunks))
 	case *syntax.Ident:
 		n, err = s.evalIdent(expr)
 	case *syntax.Access:
@@ -247,7 +247,7 @@ func (s *scope) inspect(operation, operand syntax.Expr, v source.Node) error {
 		return nil
 	}
 
-	if err := s.at(operand).read(v); err != nil {
+	if err := s.at(operand).payToRead(v); err != nil {
 		return err
 	}
 

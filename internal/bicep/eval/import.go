@@ -88,7 +88,7 @@ func (s *scope) evalLoad(call *syntax.Call) (source.Node, error) {
 
 	if call.Name == "loadTextContent" {
 		contents := file.Contents()
-		return contents, s.at(call).copy(contents)
+		return contents, s.at(call).payToCopy(contents)
 	}
 
 	// Bicep also accepts comments, so invalid JSON is not necessarily a mistake.

@@ -83,7 +83,7 @@ func (e *Evaluator) instancesOf(decl syntax.Decl) []*Instance {
 		base.Resource, base.expr, condition = decl, decl.Body, decl.Condition
 	case *syntax.Module:
 		base.Module, base.expr, condition = decl, decl.Body, decl.Condition
-		base.scope.inDefault = true
+		base.scope.suppliesParameter = true
 	default:
 		return nil
 	}

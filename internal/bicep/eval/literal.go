@@ -18,7 +18,7 @@ import (
 // buildString returns the value of a string literal, given a function that computes its
 // interpolations.
 func (s *scope) buildString(literal *syntax.String, interpolate func(syntax.Expr) source.Node) source.Node {
-	origin := source.Origin{Parameter: s.inDefault, Raw: literal.Raw}
+	origin := source.Origin{Parameter: s.suppliesParameter, Raw: literal.Raw}
 
 	var b source.Builder
 
@@ -50,7 +50,7 @@ func (s *scope) interpolate(expr syntax.Expr) source.Node {
 		return s.placeholder(expr, err)
 	}
 
-	if err := s.at(expr).copy(text); err != nil {
+	if err := s.at(expr).payToCopy(text); err != nil {
 		return s.placeholder(expr, err)
 	}
 
@@ -117,7 +117,7 @@ func (s *scope) element(key syntax.Node, expr syntax.Expr) source.Node {
 }
 
 func (s *scope) evalArray(literal *syntax.Array) (source.Node, error) {
-	if err := s.at(literal).create(len(literal.Items)); err != nil {
+	if err := s.at(literal).payToCreate(len(literal.Items)); err != nil {
 		return source.Node{}, err
 	}
 
@@ -143,7 +143,7 @@ func (s *scope) evalArray(literal *syntax.Array) (source.Node, error) {
 
 // spreadItems returns the elements that spreading n adds to an array.
 func (op operation) spreadItems(n source.Node) ([]source.Node, error) {
-	if err := op.copy(n); err != nil {
+	if err := op.payToCopy(n); err != nil {
 		return nil, err
 	}
 
@@ -173,7 +173,7 @@ func checkSpread(n source.Node, kind value.Kind) error {
 // evalObject evaluates an object literal. Bicep compiles one with spreads to a call of
 // shallowMerge, with an object for each run of properties between them.
 func (s *scope) evalObject(literal *syntax.Object) (source.Node, error) {
-	if err := s.at(literal).create(1 + len(literal.Properties)); err != nil {
+	if err := s.at(literal).payToCreate(1 + len(literal.Properties)); err != nil {
 		return source.Node{}, err
 	}
 
@@ -247,7 +247,7 @@ func (s *scope) evalFor(loop *syntax.For) (source.Node, error) {
 
 	items, err := mapItems(list, s.lambda(loop.Vars, loop.Body))
 
-	return arrayOf(items), cmp.Or(err, s.at(loop).create(len(items)))
+	return arrayOf(items), cmp.Or(err, s.at(loop).payToCreate(len(items)))
 }
 
 func arrayOf(items []source.Node) source.Node { return nodeOf(source.NewArray(items)) }

@@ -45,7 +45,7 @@ func (s *scope) isDeclared(ident *syntax.Ident) bool {
 // undeclared returns the error for an undeclared name. It includes the advice unless a declared
 // name is similar.
 func (s *scope) undeclared(ident *syntax.Ident, advice string) error {
-	if err := s.at(ident).search(ident.Name, s.file.Symbols()); err != nil {
+	if err := s.at(ident).payToSearch(ident.Name, s.file.Symbols()); err != nil {
 		return err
 	}
 

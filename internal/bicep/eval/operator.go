@@ -125,7 +125,7 @@ func (s *scope) evalCoalesce(binary *syntax.Binary) (source.Node, error) {
 
 func (s *scope) evalEquality(binary *syntax.Binary) (source.Node, error) {
 	left, right := s.value(binary.Left), s.value(binary.Right)
-	if err := s.at(binary).read(left, right); err != nil {
+	if err := s.at(binary).payToRead(left, right); err != nil {
 		return source.Node{}, err
 	}
 
@@ -192,7 +192,7 @@ func (s *scope) evalArithmetic(binary *syntax.Binary) (source.Node, error) {
 	}
 
 	op := s.at(binary)
-	if err := op.read(left, right); err != nil {
+	if err := op.payToRead(left, right); err != nil {
 		return source.Node{}, err
 	}
 

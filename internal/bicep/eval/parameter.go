@@ -28,7 +28,7 @@ func (e *Evaluator) Arguments() source.Node {
 		switch decl := decl.(type) {
 		case *syntax.Param:
 			if decl.Default != nil {
-				argument := (&scope{Evaluator: e, inDefault: true}).result(decl.Default)
+				argument := (&scope{Evaluator: e, suppliesParameter: true}).result(decl.Default)
 				argument.Key = decl.Range()
 				arguments.Fields[decl.Symbol()] = argument
 			}
@@ -47,7 +47,7 @@ func (e *Evaluator) Errors() diag.Diagnostics {
 	diags := slices.Clone(e.file.Errors)
 
 	for _, param := range syntax.DeclsOf[*syntax.Param](e.file) {
-		n, _ := e.evalParam(param) // only a default can fail
+		n, _ := e.evalParam(param) // fails only in a cycle
 		if d := Diagnostic(n.Value); d != nil && errors.Is(d, ErrInvalidParameter) {
 			diags = append(diags, d)
 		}
@@ -70,7 +70,7 @@ func (e *Evaluator) evalParam(param *syntax.Param) (source.Node, error) {
 	e.active[param] = true
 	defer delete(e.active, param)
 
-	declared := e.TypeOf(param)
+	declared := e.ParamType(param)
 	n := e.bindParam(param, declared)
 
 	isSecret := e.config.OmitSecure && declared.secure
@@ -99,7 +99,7 @@ func (e *Evaluator) bindParam(param *syntax.Param, declared Type) source.Node {
 	case e.config.IgnoreDefaults:
 		return unset
 	case param.Default != nil:
-		return (&scope{Evaluator: e, inDefault: true}).value(param.Default)
+		return (&scope{Evaluator: e, suppliesParameter: true}).value(param.Default)
 	case declared.Nullable:
 		return nodeOf(value.Null{})
 	case e.call != nil: // no user can pass it, and Bicep rejects the call

@@ -36,8 +36,8 @@ var primitiveKinds = map[string]value.Kind{
 	"array":  value.KindArray,
 }
 
-// TypeOf returns the type of a parameter, including its @allowed and @secure decorators.
-func (e *Evaluator) TypeOf(param *syntax.Param) Type {
+// ParamType returns the type of a parameter, including its @allowed and @secure decorators.
+func (e *Evaluator) ParamType(param *syntax.Param) Type {
 	t := e.decoratedType(param.Decorators, param.Type)
 
 	allowed := param.Decorators.Find("allowed")
@@ -61,7 +61,7 @@ func (e *Evaluator) TypeOf(param *syntax.Param) Type {
 }
 
 func (e *Evaluator) decoratedType(decorators syntax.Decorators, expr syntax.Type) Type {
-	t := e.typeOf(expr)
+	t := e.EvalType(expr)
 	t.secure = t.secure || decorators.Find("secure") != nil
 
 	return t
@@ -72,9 +72,7 @@ func (e *Evaluator) isSecure(member syntax.TypeMember) bool {
 }
 
 // EvalType returns the type that a type expression denotes.
-func (e *Evaluator) EvalType(expr syntax.Type) Type { return e.typeOf(expr) }
-
-func (e *Evaluator) typeOf(expr syntax.Type) Type {
+func (e *Evaluator) EvalType(expr syntax.Type) Type {
 	switch expr := expr.(type) {
 	case *syntax.NamedType:
 		return e.namedType(expr.Name)
@@ -87,21 +85,21 @@ func (e *Evaluator) typeOf(expr syntax.Type) Type {
 		return Type{Kind: expr.Value.Kind(), Allowed: value.List{expr.Value}}
 
 	case *syntax.NullableType:
-		t := e.typeOf(expr.Base)
+		t := e.EvalType(expr.Base)
 		t.Nullable = true
 
 		return t
 
 	case *syntax.UnionType:
-		t := e.typeOf(expr.Members[0])
+		t := e.EvalType(expr.Members[0])
 		for _, member := range expr.Members[1:] {
-			t = unionOf(t, e.typeOf(member))
+			t = unionOf(t, e.EvalType(member))
 		}
 
 		return t
 
 	case *syntax.ArrayType:
-		item := e.typeOf(expr.Item)
+		item := e.EvalType(expr.Item)
 		return Type{Kind: value.KindArray, allowedItems: item.Allowed, secure: item.secure}
 
 	case *syntax.TupleType:

@@ -36,7 +36,7 @@ func byteOffset(s string, units int) (int, bool) {
 }
 
 // toUpper is like [strings.ToUpper] in the invariant culture, which keeps the dotless i and the
-// long s. Azure compares its results wherever it ignores case.
+// long s. Azure ignores case by comparing strings in upper case.
 func toUpper(s string) string { return mapExcept(unicode.ToUpper, s, "ıſ") }
 
 // toLower is like [strings.ToLower] in the invariant culture, which keeps the dotted I.
