@@ -18,8 +18,8 @@ var limits = []struct {
 	metric        string
 	base, perByte uint64
 }{
-	{metric: "/gc/heap/allocs:bytes", base: 512 << 20, perByte: 32 << 10},
-	{metric: "/gc/heap/live:bytes", base: 80 << 20, perByte: 2 << 10},
+	{metric: "/gc/heap/allocs:bytes", base: 384 << 20, perByte: 32 << 10},
+	{metric: "/gc/heap/live:bytes", base: 60 << 20, perByte: 2 << 10},
 	{metric: "/memory/classes/heap/stacks:bytes", base: 120 << 20},
 }
 

@@ -138,9 +138,13 @@ func fallingThrough(e *expression, v *render.Variable, last paramresolver.Node) 
 // version: "8.0.21" mentions 8.0, but "18.0.1" does not.
 func mentions(branch paramresolver.Node, member value.Value) bool {
 	text, isString := paramresolver.LiteralValue(branch).(value.String)
+	if !isString {
+		return false
+	}
+
 	word, err := regexp.Compile(`(^|[^\w.])` + regexp.QuoteMeta(value.Display(member)) + `\b`)
 
-	return isString && err == nil && word.MatchString(string(text))
+	return err == nil && word.MatchString(string(text))
 }
 
 func describeMember(v *render.Variable, member value.Value) string {

@@ -34,6 +34,7 @@ func TestFunctions(t *testing.T) {
 		`lookup({ a = 1 }, "a") == 1 && lookup({}, "a", null) == null && lookup(tomap({ a = "" }), "b", 1) == "1"`,
 		`replace("a/b", "/", "") == "ab" && replace("ab", "/[a]/", "") == "b"`,
 		`startswith("ab", "a") && endswith("ab", "b") && !strcontains("ab", "c")`,
+		`format("%03d", 1) == "001" && formatlist("%s!", ["a"])[0] == "a!"`,
 		`sum([1, "2"]) == 3 && !can(sum([]))`,
 	} {
 		if !rejects(t, "!("+truth+")") {
@@ -54,6 +55,7 @@ func TestUncertainConditionIsSkipped(t *testing.T) {
 		`alltrue([var.other])`,
 		`anytrue([var.other])`,
 		`var.a.b`,
+		`can(format("%2000000000s", ""))`,
 	} {
 		if rejects(t, condition) || rejects(t, "!"+condition) {
 			t.Errorf("%s is not skipped", condition)
