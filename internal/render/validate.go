@@ -55,6 +55,13 @@ func (r *resource) validateBody() diag.Diagnostics {
 	var diags diag.Diagnostics
 
 	for _, err := range eval.Diagnostics(r.Body()) {
+		// Whoever enables an optional resource may also replace the defaults that it fails on.
+		dependsOnValues := errors.Is(err, eval.ErrFailingCall) || errors.Is(err, eval.ErrNoElement)
+		if dependsOnValues && value.IsDeferred(r.Condition) {
+			err = err.Clone()
+			err.Cause = eval.ErrSkipped
+		}
+
 		if errors.Is(err, eval.ErrSkipped) {
 			err = err.Clone()
 			err.Severity = diag.Warning

@@ -150,7 +150,7 @@ func (s *scope) missingElement(access *syntax.Access, base source.Node, name str
 			return source.Node{}, err
 		}
 
-		err := s.errorf(ErrUndeclared, access.Key, "This value has no element %s.", diag.Quote(name))
+		err := s.errorf(ErrNoElement, access.Key, "This value has no element %s.", diag.Quote(name))
 
 		return source.Node{}, err.Suggest(name, base.Keys())
 	}

@@ -34,6 +34,9 @@ var (
 	// ErrUndeclared means that a name or a property does not exist.
 	ErrUndeclared = errors.New("undeclared name")
 
+	// ErrNoElement is the [ErrUndeclared] for a key or an index that a value lacks.
+	ErrNoElement = fmt.Errorf("%w", ErrUndeclared)
+
 	// ErrInvalid means that the code parses, but that Bicep rejects it.
 	ErrInvalid = errors.New("invalid Bicep")
 
