@@ -14,6 +14,7 @@ import (
 	"unicode"
 	"unicode/utf16"
 
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
@@ -26,16 +27,7 @@ var logCommand = regexp.MustCompile(`##(\w*\[)`)
 
 // sanitize returns s as one line that is safe to print.
 func sanitize(s string) string {
-	s = strings.Map(func(r rune) rune {
-		switch {
-		case unicode.IsSpace(r):
-			return ' '
-		case !unicode.IsPrint(r):
-			return unicode.ReplacementChar
-		default:
-			return r
-		}
-	}, s)
+	s = diag.Printable(strings.ReplaceAll(s, "\r", " ")) // Printable would drop a carriage return
 
 	// GitHub recognizes ::command at the start of a line, even after spaces.
 	if strings.HasPrefix(strings.TrimSpace(s), "::") {
@@ -59,7 +51,7 @@ func writeJSON(w io.Writer, v value.Value) error {
 	encoder.SetEscapeHTML(false)
 	encoder.SetIndent("", "  ")
 
-	if err := encoder.Encode(toJSON(v)); err != nil {
+	if err := encoder.Encode(value.Native(v, jsonNumber)); err != nil {
 		return err
 	}
 
@@ -82,35 +74,8 @@ func writeJSON(w io.Writer, v value.Value) error {
 	return err
 }
 
-// toJSON converts a known value for encoding/json. An integer keeps all of its digits.
-func toJSON(v value.Value) any {
-	switch v := v.(type) {
-	case value.Bool, value.String:
-		return v
-
-	case value.Number:
-		return json.Number(value.Display(v))
-
-	case value.Object:
-		object := map[string]any{}
-		for _, key := range v.Keys() {
-			object[key] = toJSON(v.Get(key))
-		}
-
-		return object
-
-	case value.Array:
-		array := make([]any, v.Len())
-		for i := range array {
-			array[i] = toJSON(v.Index(i))
-		}
-
-		return array
-
-	default:
-		return nil
-	}
-}
+// jsonNumber converts a number for encoding/json. An integer keeps all of its digits.
+func jsonNumber(n value.Number) any { return json.Number(value.Display(n)) }
 
 // writeYAML writes a known value as YAML with sorted keys. It does not use the YAML library, which
 // writes the lines of a string as they are.

@@ -33,9 +33,9 @@ func (e Excerpt) String() string {
 		return ""
 	}
 
-	line := []rune(printable(e.Text))
-	start := utf8.RuneCountInString(printable(e.Text[:e.Span.Start]))
-	end := start + utf8.RuneCountInString(printable(e.Span.Of(e.Text)))
+	line := []rune(Printable(e.Text))
+	start := utf8.RuneCountInString(Printable(e.Text[:e.Span.Start]))
+	end := start + utf8.RuneCountInString(Printable(e.Span.Of(e.Text)))
 
 	var prefix, suffix string
 	if cut := min(start-excerptWidth/2, len(line)-excerptWidth); cut > 0 {

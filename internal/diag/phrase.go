@@ -11,7 +11,7 @@ import (
 )
 
 // Quote returns name in double quotes, with control characters replaced.
-func Quote(name string) string { return `"` + printable(name) + `"` }
+func Quote(name string) string { return `"` + Printable(name) + `"` }
 
 // List joins words as in a sentence: "a, b and c" for the conjunction "and".
 func List(words []string, conjunction string) string {
@@ -47,8 +47,8 @@ var kindNames = [...]string{
 // KindName returns the name of a kind with its article, such as "an object".
 func KindName(kind value.Kind) string { return kindNames[kind] }
 
-// printable replaces the characters of s that would move a terminal's cursor.
-func printable(s string) string {
+// Printable replaces the characters of s that would move a terminal's cursor.
+func Printable(s string) string {
 	return strings.Map(func(r rune) rune {
 		switch {
 		case r == '\r':

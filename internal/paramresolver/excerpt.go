@@ -89,7 +89,8 @@ func hasStrayBraces(source string, hasSpare bool) bool {
 		open += strings.Count(text[strings.LastIndexByte(text, '}')+1:], "{")
 
 		// The literal "}}" is the usual way to write these braces.
-		closes := text == "}" || text != `"}}"` && lengthThroughClosing(text) > 0
+		hasStrayClosing := text != `"}}"` && lengthThroughClosing(text) > 0
+		closes := text == "}" || hasStrayClosing
 		startsObject := afterComma && text == "{"
 
 		if closes || startsObject || open >= len(closing) {

@@ -5,7 +5,6 @@ package render
 
 import (
 	"fmt"
-	"slices"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
@@ -65,7 +64,7 @@ func (d *deployment) resolve(r *resource, parameters value.Value, written source
 	resolver := paramresolver.Resolver{Context: d.context(r)}
 
 	return value.Transform(parameters, func(path *value.Path, leaf value.Value) value.Value {
-		if unknown, ok := leaf.(value.Unknown); ok && unknown.MayContainString() {
+		if paramresolver.MayHideExpression(leaf) {
 			return value.UnknownOf(value.KindAny)
 		}
 
@@ -74,33 +73,23 @@ func (d *deployment) resolve(r *resource, parameters value.Value, written source
 			return nil
 		}
 
-		results := make([]value.Value, len(template.Expressions))
-
-		for i, e := range template.Expressions {
+		return template.Expand(func(e paramresolver.Expression) value.Value {
 			if _, blocked := template.BlockingGap(e); blocked {
-				results[i] = unresolved(e.Source, leaf)
-				continue
+				return unresolved(e.Source, leaf)
 			}
 
-			result, diags := resolver.ResolveExpression(path, e)
-			if diags.HasErrors() && mayBeReplaced(written, path) {
-				results[i] = unresolved(e.Source, written.Value)
-				continue
+			result, errs := resolver.ResolveExpression(path, e)
+			if len(errs) > 0 && mayBeReplaced(written, path) {
+				return unresolved(e.Source, written.Value)
 			}
 
-			for _, err := range diags.Errors() {
+			for _, err := range errs {
 				err.Cause, err.ResourceType, err.Range = ErrRecipeFails, r.typeName(), r.Range()
 				d.addMistakes(err)
 			}
 
-			results[i] = showResult(e, result)
-		}
-
-		if slices.ContainsFunc(results, value.IsNull) {
-			return nil
-		}
-
-		return template.substitute(results)
+			return showResult(e, result)
+		})
 	})
 }
 

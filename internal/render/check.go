@@ -83,11 +83,11 @@ func (c *checker) check(entrypoint *workspace.Entrypoint, targets []target) {
 			tally.Add(diagnostic, t.environment.Name)
 		}
 
-		// The other targets would produce the same result.
 		isTooComplex := slices.ContainsFunc(d.mistakes, func(err *diag.Diagnostic) bool {
 			return errors.Is(err, source.ErrTooComplex)
 		})
 
+		// The other targets would produce the same result.
 		if isTooComplex || !d.usesTarget {
 			break
 		}

@@ -4,7 +4,7 @@
 package render
 
 import (
-	"slices"
+	"cmp"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/resourcetype"
@@ -90,16 +90,7 @@ func (a *Assignment) reduceAll(parameter value.Value) value.Value {
 			return nil
 		}
 
-		results := make([]value.Value, len(template.Expressions))
-		for i, e := range template.Expressions {
-			results[i] = a.Reduce(e)
-		}
-
-		if slices.ContainsFunc(results, value.IsNull) {
-			return value.Null{}
-		}
-
-		return template.substitute(results)
+		return cmp.Or[value.Value](template.Expand(a.Reduce), value.Null{})
 	})
 }
 

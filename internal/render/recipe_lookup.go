@@ -41,10 +41,9 @@ func (d *deployment) findUnattachedRecipe(r *resource) (*workspace.Recipe, *diag
 		return r.target.environment.Recipe(r.typeName(), packs...)
 	}
 
-	if packs[0].Range == packs[1].Range && packs[0].Entrypoint != packs[1].Entrypoint {
-		if ambiguity := packs[0].Entrypoint.Ambiguity; ambiguity != nil {
-			return nil, ambiguity
-		}
+	areVariants := packs[0].Range == packs[1].Range && packs[0].Entrypoint != packs[1].Entrypoint
+	if areVariants && packs[0].Entrypoint.Ambiguity != nil {
+		return nil, packs[0].Entrypoint.Ambiguity
 	}
 
 	var choices []string

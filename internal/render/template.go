@@ -67,24 +67,23 @@ func (t Template) IsParsed() bool {
 	return !slices.ContainsFunc(t.Expressions, func(e paramresolver.Expression) bool { return e.Root == nil })
 }
 
-// Expand returns the string with each expression replaced by its result, which must not be null.
-// The template must have an expression.
+func (t Template) slice(start, end int) value.Value {
+	return t.text.Slice(value.Span{Start: start, End: end}).Value()
+}
+
+// Expand returns the string with each expression replaced by its result, under the rules of
+// [paramresolver.Resolver]. Results may be unknown or deferred. It returns nil if one is null. The
+// template must have an expression.
 func (t Template) Expand(resultOf func(paramresolver.Expression) value.Value) value.Value {
 	results := make([]value.Value, len(t.Expressions))
 	for i, e := range t.Expressions {
 		results[i] = resultOf(e)
 	}
 
-	return t.substitute(results)
-}
+	if slices.ContainsFunc(results, value.IsNull) {
+		return nil
+	}
 
-func (t Template) slice(start, end int) value.Value {
-	return t.text.Slice(value.Span{Start: start, End: end}).Value()
-}
-
-// substitute returns the string with each expression replaced by its result, under the rules of
-// [paramresolver.Resolver]. Results may be unknown or deferred, but not null.
-func (t Template) substitute(results []value.Value) value.Value {
 	if t.IsReplacedBy(results[0]) {
 		return results[0]
 	}

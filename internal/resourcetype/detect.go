@@ -117,7 +117,9 @@ func structuralLines(text string) []string {
 		line = strings.TrimRight(line, yamlSpace)
 
 		isBlank := line == "" || line == "---" || line[0] == '#'
-		if isBlank || inBlockScalar && indentation(line) > indentation(lines[len(lines)-1]) {
+		continuesScalar := inBlockScalar && indentation(line) > indentation(lines[len(lines)-1])
+
+		if isBlank || continuesScalar {
 			continue
 		}
 

@@ -65,7 +65,7 @@ func Format(v Value) string {
 		}
 	}
 
-	return fmt.Sprint(native(v))
+	return fmt.Sprint(Native(v, func(n Number) any { return n.float64() }))
 }
 
 // Display is like [Format], but prints an integer with all of its digits, as a user would write it.
@@ -77,14 +77,15 @@ func Display(v Value) string {
 	return Format(v)
 }
 
-// native returns v as encoding/json would decode it.
-func native(v Value) any {
+// Native converts a wholly known value to the types that encoding/json decodes into, except that
+// number converts the numbers.
+func Native(v Value, number func(Number) any) any {
 	switch v := v.(type) {
 	case Bool:
 		return bool(v)
 
 	case Number:
-		return v.float64()
+		return number(v)
 
 	case String:
 		return string(v)
@@ -92,7 +93,7 @@ func native(v Value) any {
 	case Object:
 		object := make(map[string]any, v.Len())
 		for _, key := range v.Keys() {
-			object[key] = native(v.Get(key))
+			object[key] = Native(v.Get(key), number)
 		}
 
 		return object
@@ -100,7 +101,7 @@ func native(v Value) any {
 	case Array:
 		array := make([]any, v.Len())
 		for i := range array {
-			array[i] = native(v.Index(i))
+			array[i] = Native(v.Index(i), number)
 		}
 
 		return array

@@ -140,7 +140,7 @@ func (l *loader) addEntrypoints(candidates []*Entrypoint) {
 			continue
 		}
 
-		entrypoint.OnlyPlatform = !l.anyFile(entrypoint, mayDeclareApplication)
+		entrypoint.OnlyPlatform = !mayDeclareApplication(entrypoint.File)
 		l.Entrypoints = append(l.Entrypoints, entrypoint)
 		l.report(entrypoint.Diagnostics...)
 

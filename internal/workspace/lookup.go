@@ -38,16 +38,16 @@ func (d *Declaration) deployedFrom() string {
 // Nearest returns the candidates that are nearest to a file, without copies (see [distinct]). It
 // prefers the declarations of the given entrypoint, which may be nil.
 func Nearest[T declared[T]](candidates []T, file string, entrypoint *Entrypoint) []T {
-	// A declaration in a shared module belongs to the project that calls the module.
-	nearest := source.Nearest(file, candidates, func(c T) string { return c.declaration().deployedFrom() })
-	nearest = source.Nearest(file, nearest, func(c T) string { return c.declaration().Range.File })
-
 	own := slices.DeleteFunc(slices.Clone(candidates), func(candidate T) bool {
 		return entrypoint == nil || candidate.declaration().Entrypoint != entrypoint
 	})
 	if len(own) > 0 {
-		nearest = own
+		return distinct(own)
 	}
+
+	// A declaration in a shared module belongs to the project that calls the module.
+	nearest := source.Nearest(file, candidates, func(c T) string { return c.declaration().deployedFrom() })
+	nearest = source.Nearest(file, nearest, func(c T) string { return c.declaration().Range.File })
 
 	return distinct(nearest)
 }
@@ -118,7 +118,10 @@ func Tie(rng diag.Range, a, b *Declaration) *diag.Diagnostic {
 		return a.Entrypoint.Ambiguity
 	}
 
-	if a.Entrypoint != nil && b.Entrypoint != nil && (!a.Certain || !b.Certain) {
+	areBicep := a.Entrypoint != nil && b.Entrypoint != nil
+	isConditional := !a.Certain || !b.Certain
+
+	if areBicep && isConditional {
 		return diag.Errorf(nil, rng, "Conditions decide whether %s is the one in %s or in %s. "+
 			"Pass the parameters that they depend on.", diag.Quote(a.Name), a.Range, b.Range)
 	}
