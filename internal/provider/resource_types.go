@@ -29,6 +29,11 @@ func buildWithTypes(inputs recipecontext.Inputs, files []*source.File) (builtCon
 	registry, manifestDiags := resourcetype.NewRegistry(manifests)
 	inputs.Types = hclTypes{registry}
 
+	// Only a lookup reveals a tie between definitions in different directories.
+	for _, name := range registry.Names() {
+		manifestDiags = append(manifestDiags, registry.Find(name, "").Errors...)
+	}
+
 	built, diags := buildFromInputs(inputs)
 	if diags.HasErrors() {
 		return built, diags

@@ -32,6 +32,15 @@ func TestResourceTypesErrors(t *testing.T) {
 			`No manifest in resource_types describes the type "Radius.Data/postgreSqlDatabase". ` +
 				`Perhaps you mean "Radius.Data/postgreSqlDatabases"`,
 		},
+		"conflicting manifests in different directories": {
+			object{"resource_types": object{
+				"a/types.yaml": manifest,
+				"b/types.yaml": manifest + "          required: [application]",
+			}},
+			"b/types.yaml:3:3: Radius.Data/postgreSqlDatabases: " +
+				"The type is defined twice, with a different schema in a/types.yaml:3:3. " +
+				"Remove one of the definitions",
+		},
 		"decoded manifest": {
 			object{"resource_types": object{"namespace": "A.B"}},
 			"resource_types has no manifest of a resource type. " +
