@@ -10,7 +10,6 @@ import (
 
 	"github.com/goccy/go-yaml/lexer"
 	"github.com/goccy/go-yaml/parser"
-	"pgregory.net/rapid"
 )
 
 func TestBatchingChangesNoTreeOrError(t *testing.T) {
@@ -20,25 +19,35 @@ func TestBatchingChangesNoTreeOrError(t *testing.T) {
 		"  k0: duplicate", "  &x x: 1", "  - x: 1", " - x: 1", " x: 1", "   x: 1", "x:", "  x", "---",
 	}
 
-	rapid.Check(t, func(t *rapid.T) {
+	for _, boundary := range []int{0, batchSize - 1, batchSize, 2*batchSize + 1} {
 		lines := make([]string, 2*batchSize+2)
 		for i := range lines {
 			lines[i] = fmt.Sprintf("  k%d: %[1]d", i)
 		}
 
-		boundary := rapid.SampledFrom([]int{0, batchSize - 1, batchSize, len(lines) - 1}).Draw(t, "line")
-		lines[boundary] = rapid.SampledFrom(entries).Draw(t, "entry")
-		text := rapid.SampledFrom(starts).Draw(t, "start") + strings.Join(lines, "\n") + "\nb: 1\n"
+		for _, entry := range entries {
+			lines[boundary] = entry
 
-		want, wantErr := parser.Parse(lexer.Tokenize(text), 0)
-		got, gotErr := parseTokens(lexer.Tokenize(text))
-
-		if fmt.Sprint(gotErr) != fmt.Sprint(wantErr) {
-			t.Fatalf("error = %v, want %v", gotErr, wantErr)
+			for _, start := range starts {
+				t.Run(fmt.Sprintf("%q with %q at %d", start, entry, boundary), func(t *testing.T) {
+					checkSameParse(t, start+strings.Join(lines, "\n")+"\nb: 1\n")
+				})
+			}
 		}
+	}
+}
 
-		if wantErr == nil && got.String() != want.String() {
-			t.Fatalf("tree = %s\nwant %s", got, want)
-		}
-	})
+func checkSameParse(t *testing.T, text string) {
+	t.Helper()
+
+	want, wantErr := parser.Parse(lexer.Tokenize(text), 0)
+	got, gotErr := parseTokens(lexer.Tokenize(text))
+
+	if fmt.Sprint(gotErr) != fmt.Sprint(wantErr) {
+		t.Fatalf("error = %v, want %v", gotErr, wantErr)
+	}
+
+	if wantErr == nil && got.String() != want.String() {
+		t.Fatalf("tree = %s\nwant %s", got, want)
+	}
 }
