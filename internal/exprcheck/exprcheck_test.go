@@ -47,8 +47,35 @@ func runWarningTests(t *testing.T, check exprcheck.Check, tests []warningTest) {
 
 // allDiagnostics returns what the resolver and all checks report about input.
 func allDiagnostics(input string) string {
-	_, diags := paramresolver.Resolver{Context: value.Map{}}.Resolve(value.String(input))
-	return fixture.Lines(append(diags, exprcheck.All(value.String(input))...)...)
+	_, diags := resolver.Resolve(value.String(input))
+	diags = append(diags, exprcheck.NewerPaths(paramresolver.Scan(input))...)
+
+	return fixture.Lines(append(diags, exprcheck.All(value.String(input), resolver.Read)...)...)
+}
+
+var resolver = paramresolver.Resolver{Context: value.Map{"resource": value.Map{"properties": value.Map{
+	"tier": value.String("S"), "version": value.String("8.0"), "cpu": value.Int(1), "count": value.String("1"),
+	"separator": value.String(", "),
+}}}}
+
+func TestAllAcceptsValidExpressions(t *testing.T) {
+	inputs := []string{
+		"{{context.aws.resourceNameHash}}",
+		"{{context.resource.properties.cpu == 1.0}}",
+		"{{1.0 == context.resource.properties.count}}",
+		"{{context.resource.properties.unset == 1.0}}",
+		`{{context.resource.properties.separator == ", "}}`,
+		"{{context.resource.properties.unset || false}}",
+		"{{true && context.resource.properties.unset}}",
+		"echo {{context.resource.name}}\n",
+		"NAME={{context.resource.name}}\n",
+	}
+
+	for _, input := range inputs {
+		if diags := exprcheck.All(value.String(input), resolver.Read); len(diags) > 0 {
+			t.Errorf("%#q has unexpected diagnostics:\n%s", input, fixture.Lines(diags...))
+		}
+	}
 }
 
 func TestNewerPaths(t *testing.T) {
@@ -83,7 +110,7 @@ func TestAllChecksNestedKeysAndStrings(t *testing.T) {
 warning: tags["{{context.aws.region}}"]: An expression in a key is not evaluated. Use a literal key.
 `
 
-	if diff := cmp.Diff(want, fixture.Lines(exprcheck.All(parameters)...)); diff != "" {
+	if diff := cmp.Diff(want, fixture.Lines(exprcheck.All(parameters, resolver.Read)...)); diff != "" {
 		t.Errorf("warnings differ (-want +got):\n%s", diff)
 	}
 }

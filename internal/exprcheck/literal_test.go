@@ -31,7 +31,7 @@ func TestQuotedExpressions(t *testing.T) {
 func TestSuspiciousLiterals(t *testing.T) {
 	runWarningTests(t, exprcheck.SuspiciousLiterals, []warningTest{
 		{
-			`{{context.resource.properties.size == ⟦"S "⟧ ? 1 : 2}}`,
+			`{{context.resource.properties.tier == ⟦"S "⟧ ? 1 : 2}}`,
 			"This string begins or ends with a space, so values without that space do not match. Remove the space.",
 		},
 		{

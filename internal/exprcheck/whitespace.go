@@ -20,8 +20,7 @@ var ErrLineBreak = errors.New("line break around an expression")
 // SurroundingWhitespace reports whitespace that stays at the start or end of a single-line result.
 func SurroundingWhitespace(t paramresolver.Template) diag.Diagnostics {
 	single := t.IsSingleExpression()
-	isDocument := !single && strings.Contains(strings.TrimSpace(t.Text), "\n")
-	if isDocument {
+	if !single && isDocument(t) {
 		return nil
 	}
 
@@ -52,6 +51,28 @@ func SurroundingWhitespace(t paramresolver.Template) diag.Diagnostics {
 	}
 
 	return diags
+}
+
+// isDocument reports whether t is a script or a configuration file rather than a name: it has
+// several lines, or one terminated line with several words or an assignment.
+func isDocument(t paramresolver.Template) bool {
+	text := strings.TrimSpace(t.Text)
+	if strings.Contains(text, "\n") {
+		return true
+	}
+
+	if !strings.HasSuffix(t.Text, "\n") {
+		return false
+	}
+
+	separators := func(s string) int { return strings.Count(s, " ") + strings.Count(s, "=") }
+
+	outsideExpressions := separators(text)
+	for _, e := range t.Expressions {
+		outsideExpressions -= separators(e.Source)
+	}
+
+	return outsideExpressions > 0
 }
 
 func whitespaceWarning(e paramresolver.Expression, span value.Span, whitespace, side string) *diag.Diagnostic {

@@ -28,6 +28,7 @@ func TestErrLineBreak(t *testing.T) {
 	tests := map[string]error{
 		"{{context.resource.name}}\n": exprcheck.ErrLineBreak,
 		"\n{{context.resource.name}}": exprcheck.ErrLineBreak,
+		"db-{{context.a == 1}}\n":     exprcheck.ErrLineBreak,
 		"{{context.resource.name}} ":  nil,
 	}
 

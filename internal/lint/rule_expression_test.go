@@ -75,7 +75,7 @@ func TestExpressionRules(t *testing.T) {
 		},
 		{
 			name:      "a line break in a string",
-			parameter: "a {{context.resource.name}}\n",
+			parameter: "a-{{context.resource.name}}\n",
 			want:      []mark{{"surrounding-whitespace", 25, `}}`}},
 		},
 		{

@@ -93,9 +93,10 @@ func checkSecretIsHidden(t rapid.TB, document string) {
 	t.Helper()
 
 	context := value.Map{"resource": value.Map{"name": value.String("orders")}}
+	resolver := paramresolver.Resolver{Context: context}
 
-	_, diags := paramresolver.Resolver{Context: context}.Resolve(value.String(document))
-	diags = append(diags, exprcheck.All(value.Map{document: value.String(document)})...)
+	_, diags := resolver.Resolve(value.String(document))
+	diags = append(diags, exprcheck.All(value.Map{document: value.String(document)}, resolver.Read)...)
 
 	for _, d := range diags {
 		if strings.Contains(d.Excerpt.Text+d.Text(), "HUNTER2") {

@@ -67,9 +67,13 @@ func FuzzResolve(f *testing.F) {
 	f.Add(`a {{context.resource.properties.size == "S" ? context.a : !(1.5 || "}}")}} {{ .Values }} {`)
 
 	f.Fuzz(func(t *testing.T, input string) {
-		_, diags := paramresolver.Resolver{Context: value.Map{}}.Resolve(value.String(input))
+		resolver := paramresolver.Resolver{Context: value.Map{}}
+		_, diags := resolver.Resolve(value.String(input))
 
-		for _, d := range append(diags, exprcheck.All(value.String(input))...) {
+		resolver.StrictPaths = true
+		_, strictDiags := resolver.Resolve(value.String(input))
+
+		for _, d := range slices.Concat(diags, strictDiags, exprcheck.All(value.String(input), resolver.Read)) {
 			excerpt := d.Excerpt
 			isInInput := strings.HasPrefix(input[excerpt.Offset:], excerpt.Text)
 			hasValidSpan := excerpt.Span.Start <= excerpt.Span.End && value.SpanOf(excerpt.Text).Contains(excerpt.Span)

@@ -51,7 +51,8 @@ var commonHints = []hint{
 	newHint(`\{\{`, "An expression cannot contain another one, not even from a variable. "+
 		`Remove the inner braces, or close the first expression with "}}".`),
 	newHint(`;`, "Remove this semicolon."),
-	newHint(`\\"`, "Remove this backslash: double quotes need no escaping, and a string cannot contain one."),
+	newHint(`\\"`, "Remove this backslash: double quotes need no escaping, and a string cannot contain one. "+
+		"If a JSON encoder added the backslash, resolve the expression before you encode it."),
 }
 
 // operatorHints apply where an operator is expected.

@@ -109,7 +109,8 @@ func TestInvalidOperands(t *testing.T) {
 		{"{{context.resource.properties.size == ⟦“⟧S”}}", `Strings must use straight double quotes: "text".`},
 		{
 			`{{context.resource.properties.size == ⟦\"⟧S\"}}`,
-			"Remove this backslash: double quotes need no escaping, and a string cannot contain one.",
+			"Remove this backslash: double quotes need no escaping, and a string cannot contain one. " +
+				"If a JSON encoder added the backslash, resolve the expression before you encode it.",
 		},
 		{
 			"{{context.resource.properties.size == ⟦S⟧}}",

@@ -5,6 +5,7 @@ package paramresolver_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -27,14 +28,14 @@ func TestAdviceFromContext(t *testing.T) {
 			`{"resource": {"size": "S"}}`,
 			"{{context.resource.properties.size}}",
 			"context.resource.properties.size is not set, and a parameter cannot be null. " +
-				`context.resource has "size" at the wrong level: move that key into "properties".`,
+				"context.resource.size is at the wrong level. Move it to context.resource.properties.size.",
 		},
 		{
-			"properties beside the resource",
-			`{"properties": {"size": "S"}}`,
+			"a property beside the resource",
+			`{"size": "S", "resource": {"properties": {}}}`,
 			"{{context.resource.properties.size}}",
 			"context.resource.properties.size is not set, and a parameter cannot be null. " +
-				`The context has "properties" at the wrong level: move that key into "resource".`,
+				"context.size is at the wrong level. Move it to context.resource.properties.size.",
 		},
 		{
 			"another connection",
@@ -108,6 +109,7 @@ func TestMisspelledPaths(t *testing.T) {
 		"context.resource.properties.config.teir": "tier",
 		"context.resource.properties.confg.tier":  "config",
 		"context.resource.connections.ap.name":    "app",
+		"context.resource.properties.ntoe":        "note",
 		"context.resource.properties.note":        "",
 		"context.resource.properties.other":       "",
 		"context.resource.properties.maxReplicas": "",
@@ -127,7 +129,13 @@ func TestMisspelledPaths(t *testing.T) {
 		t.Run(path, func(t *testing.T) {
 			var want string
 			if suggestion != "" {
-				want = fmt.Sprintf("warning: %s is not set. Did you mean %q?\n", path, suggestion)
+				noun := "property"
+				if strings.Contains(path, ".connections.") {
+					noun = "connection"
+				}
+
+				want = fmt.Sprintf("warning: %s is not set. If the %s is optional, set it to null in the context. "+
+					"Did you mean %q?\n", path, noun, suggestion)
 			}
 
 			input := fmt.Sprintf("{{%s == null ? 1 : %[1]s}} {{context.resource.properties.size}}", path)
@@ -176,5 +184,63 @@ func TestMisspelledPathAmongManyProperties(t *testing.T) {
 
 	checkDiagnostics(t, value.Map{"resource": value.Map{"properties": properties}},
 		"{{context.resource.properties.property1000 || context.resource.properties.highAvailability}}",
-		"warning: context.resource.properties.highAvailability is not set. Did you mean \"high_availability\"?\n")
+		"warning: context.resource.properties.highAvailability is not set. "+
+			"If the property is optional, set it to null in the context. Did you mean \"high_availability\"?\n")
+}
+
+func TestStrictPaths(t *testing.T) {
+	properties := value.MapOf(fixture.Value(t, `{"size": "S", "note": null, "config": {"tier": null}, "a.b": null}`))
+	properties["later"] = value.UnknownOf(value.KindObject)
+
+	resolver := paramresolver.Resolver{StrictPaths: true, Context: value.Map{"resource": value.Map{
+		"properties":  properties,
+		"connections": fixture.Value(t, `{"db": {"properties": {"host": "h"}}, "cache": null}`),
+	}}}
+
+	// An empty message means that the path is accepted.
+	tests := map[string]string{
+		"resource.properties.size":                   "",
+		"resource.properties.note.below":             "",
+		"resource.properties.later.below":            "",
+		"resource.properties.config.tier":            "",
+		"resource.properties.a.b":                    "",
+		"resource.connections.db.id":                 "",
+		"resource.connections.cache.properties.host": "",
+		"azure.resourceGroup.name":                   "",
+
+		"resource.properties.siz":                 `set it to null in the context. Did you mean "size"?`,
+		"resource.properties.other":               `context.resource.properties has no key "other".`,
+		"resource.properties.config.size":         `context.resource.properties.config has no key "size".`,
+		"resource.properties.a":                   `has no key "a".`,
+		"resource.properties.size.below":          `"size" is a string`,
+		"resource.connections.queue.name":         `has no key "queue". If the connection is optional`,
+		"resource.connections.db.properties.port": `has no key "port".`,
+		"resource.connections.cache.host":         `has no "host".`,
+		"resource.propertis.size":                 `has no "propertis".`,
+	}
+
+	for path, want := range tests {
+		_, diags := resolver.Resolve(value.String(fmt.Sprintf("{{true ? 1 : context.%s || context.%[1]s}}", path)))
+
+		got := fixture.Lines(diags...)
+		if want == "" && got != "" || want != "" && (len(diags.Errors()) != 1 || !strings.Contains(got, want)) {
+			t.Errorf("%s: got %q, want %q", path, got, want)
+		}
+	}
+}
+
+func TestFalseStringAsCondition(t *testing.T) {
+	resolver := paramresolver.Resolver{Context: fixture.Value(t, `{"resource": {"properties": {"public": "false"}}}`)}
+
+	warnings := map[string]int{
+		"P ? 1 : 2": 1, "!P": 1, "P && 1": 1, "0 || P": 1, "(P == null ? false : P) ? 1 : 2": 1,
+		"P": 0, "P == true": 0, "P != null ? P : 1": 0, "1 || P": 0,
+	}
+
+	for expression, want := range warnings {
+		input := "{{" + strings.ReplaceAll(expression, "P", "context.resource.properties.public") + "}}"
+		if _, diags := resolver.Resolve(value.String(input)); len(diags) != want || diags.HasErrors() {
+			t.Errorf("%s: got %v, want %d warnings", expression, diags, want)
+		}
+	}
 }

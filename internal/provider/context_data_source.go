@@ -35,7 +35,8 @@ func (d *contextDataSource) Schema(_ context.Context, _ datasource.SchemaRequest
 		"connections": schema.DynamicAttribute{
 			Optional: true,
 			MarkdownDescription: "A map of connection names to connected resources. " +
-				"Each resource is an object with `id`, and with `properties` if an expression reads them.",
+				"Each resource is an object with `id`, and with `properties` if an expression reads them. " +
+				"An optional connection can be `null`.",
 		},
 		"resource_types": schema.DynamicAttribute{
 			Optional: true,
@@ -53,7 +54,7 @@ func (d *contextDataSource) Schema(_ context.Context, _ datasource.SchemaRequest
 			Computed:    true,
 			ElementType: types.StringType,
 			MarkdownDescription: "The paths of the properties that the resource type marks as sensitive, " +
-				"for `paramresolver_parameters`.",
+				"for `paramresolver_parameters`. A property that is `null` is listed, but an omitted one is not.",
 		},
 	}
 

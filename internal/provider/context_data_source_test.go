@@ -102,3 +102,15 @@ func TestContextDataSourceMatchesFunction(t *testing.T) {
 	})
 	checkEqual(t, resolved, tuple{"S", "49dafd2f355624f4", "prod", "cache", cacheID})
 }
+
+func TestContextDataSourceListsOnlyPresentSecrets(t *testing.T) {
+	listed := func(properties object) any {
+		arguments := withIDs(object{"properties": properties, "resource_types": manifest})
+		state, _ := read(t, "paramresolver_context", arguments)
+
+		return state["sensitive_paths"]
+	}
+
+	checkEqual(t, listed(object{}), tuple{})
+	checkEqual(t, listed(object{"password": nil}), tuple{"context.resource.properties.password"})
+}

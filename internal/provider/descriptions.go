@@ -19,8 +19,11 @@ const (
 	anyParametersDescription = "Any value, usually an object of parameters by name. " +
 		"Expressions are recognized in all strings, but not in keys."
 
-	strictDescription = "Whether to turn warnings into errors, such as the one for a misspelled property in a " +
-		"condition. Defaults to `false`."
+	strictDescription = "Whether to turn warnings about likely mistakes into errors. Defaults to `false`."
+
+	strictPathsDescription = "Whether every property and connection that an expression names, in any branch, " +
+		"must be a key of the context. This catches misspelled paths. Set optional properties and connections " +
+		"to `null`. Independent of `strict`. Defaults to `false`."
 
 	resolvedDescription = "The parameters, with each expression replaced by its result."
 )

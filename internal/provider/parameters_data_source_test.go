@@ -81,7 +81,7 @@ data "paramresolver_parameters" "db" {
 	runSteps(t, sensitiveAttributes,
 		errorStep(fmt.Sprintf(config, "auht.password", "apiKey"), "Invalid sensitive_paths"),
 		errorStep(fmt.Sprintf(config, "auth.password", "api_key"), "Invalid sensitive_parameters"),
-		errorStep(fmt.Sprintf(config, "auth.password", "optional"), "apiKey looks like a secret"),
+		errorStep(fmt.Sprintf(config, "auth.password", "zones"), "apiKey looks like a secret"),
 		resource.TestStep{
 			Config:           fmt.Sprintf(config, "auth.password", "apiKey"),
 			ConfigPlanChecks: planChecks(),
@@ -111,6 +111,63 @@ output "result" {
 		errorStep(fmt.Sprintf(config, true), `Did you mean "public"?`),
 		outputStep(fmt.Sprintf(config, false), knownvalue.Int64Exact(2)),
 	)
+}
+
+func TestAccParametersDataSourceStrictPaths(t *testing.T) {
+	const config = `
+data "paramresolver_context" "db" {
+  resource_id    = local.database_id
+  environment_id = local.environment_id
+  resource_types = [local.manifest]
+  properties     = { %s }
+  connections    = { %s }
+}
+
+data "paramresolver_parameters" "db" {
+  context      = data.paramresolver_context.db.context
+  parameters   = { n = "{{context.resource.properties.password ? context.resource.connections.db.id : 2}}" }
+  strict_paths = true
+}
+
+output "result" {
+  value = data.paramresolver_parameters.db.resolved.n
+}`
+
+	runSteps(t, dataSources,
+		errorStep(fmt.Sprintf(config, "", "db = null"), `has no key "password"`),
+		errorStep(fmt.Sprintf(config, "password = null", ""), `has no key "db"`),
+		outputStep(fmt.Sprintf(config, "password = null", "db = null"), knownvalue.Int64Exact(2)),
+	)
+}
+
+// The plan fails although the read waits until apply.
+func TestAccParametersDataSourceNonsensitiveParameters(t *testing.T) {
+	const config = upstream + `
+data "paramresolver_parameters" "db" {
+  context                 = { resource = { name = terraform_data.host.output } }
+  parameters              = { tlsSecret = "orders-tls" }
+  nonsensitive_parameters = [%s]
+  strict                  = true
+}
+
+output "result" {
+  value = data.paramresolver_parameters.db.resolved.tlsSecret
+}`
+
+	runSteps(t, terraformData,
+		errorStep(fmt.Sprintf(config, ""), "tlsSecret looks like a secret"),
+		outputStep(fmt.Sprintf(config, `"tlsSecret"`), knownvalue.StringExact("orders-tls")),
+	)
+}
+
+func TestParametersDataSourceMisplacedKey(t *testing.T) {
+	_, diags := read(t, "paramresolver_parameters", object{
+		"context":    object{"resource": object{}, "properties": object{"public": true}},
+		"parameters": object{"n": "{{context.resource.properties.public ? 1 : 2}}"},
+	})
+
+	checkEqual(t, formatDiagnostics(diags), "WARNING: Invalid context\n"+
+		"context.properties is at the wrong level. Move it to context.resource.properties.")
 }
 
 // The read waits until apply, but the plan still rejects the known elements of sensitive_paths.
@@ -160,7 +217,8 @@ Inside a string, Radius formats an object like map[key:value]. Pass the expressi
 WARNING: Possible mistake in parameter c
   {{context.resource.properties.sise == "S" ? 1 : 2}}
     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
-context.resource.properties.sise is not set. Did you mean "size"?
+context.resource.properties.sise is not set. If the property is optional, set it to null in the context. `+
+		`Did you mean "size"?
 WARNING: Possible mistake in parameter a
   {{contxt.resource.name}}
   ^^^^^^^^^^^^^^^^^^^^^^^^

@@ -49,3 +49,12 @@ ephemeral "paramresolver_parameters" "db" {
   strict     = true
 }`, `Did you mean "public"?`))
 }
+
+func TestAccParametersEphemeralResourceStrictPaths(t *testing.T) {
+	runSteps(t, ephemeralResources, errorStep(`
+ephemeral "paramresolver_parameters" "db" {
+  context      = { resource = { properties = { public = true } } }
+  parameters   = { n = "{{context.resource.properties.open ? 1 : 2}}" }
+  strict_paths = true
+}`, `has no key "open"`))
+}

@@ -5,6 +5,7 @@ package provider_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/hashicorp/terraform-plugin-testing/knownvalue"
@@ -57,6 +58,67 @@ output "result" {
 		plancheck.ExpectKnownOutputValueAtPath("result", tfjsonpath.New("name"), name),
 		plancheck.ExpectUnknownOutputValueAtPath("result", tfjsonpath.New("host")),
 	)
+
+	runSteps(t, providerFunctions, step)
+}
+
+func TestAccResolveFunctionStrictPaths(t *testing.T) {
+	const config = `
+output "result" {
+  value = provider::paramresolver::resolve(
+    { resource = { properties = { %s } } }, "{{context.resource.properties.open ? 1 : 2}}", { strict_paths = true },
+  )
+}`
+
+	runSteps(t, providerFunctions,
+		errorStep(fmt.Sprintf(config, ""), `has no key "open"`),
+		outputStep(fmt.Sprintf(config, "open = null"), knownvalue.Int64Exact(2)),
+	)
+}
+
+// The CLI rejects a resource whose input changes its type or a known value between plan and apply.
+func TestAccResolveFunctionUnknownInCollections(t *testing.T) {
+	names := knownvalue.ListExact(slices.Repeat([]knownvalue.Check{knownvalue.StringExact("db")}, 5))
+
+	step := outputStep(upstream+`
+resource "terraform_data" "config" {
+  input = { tls = { mode = "on" } }
+}
+
+locals {
+  id      = terraform_data.host.id
+  name    = "{{context.resource.name}}"
+  port    = "{{context.resource.properties.port}}"
+  mixed   = "{{context.resource.properties.id ? 1 : \"a\"}}"
+  context = {
+    resource = { name = "db", properties = { id = local.id, port = 80, config = terraform_data.config.output } }
+  }
+
+  resolved = provider::paramresolver::resolve(local.context, {
+    maps = [
+      tomap({ name = local.name, a = "{{context.resource.properties.id ? context.resource.name : \"a\"}}" }),
+      tomap({ name = local.name, a = "{{context.resource.properties.id ? 1 : 2}}" }),
+      tomap({ name = local.name, a = "{{context.resource.properties.config.tls.mode}}" }),
+      tomap({ name = local.name, a = local.id }),
+      tomap({ name = local.name, a = local.mixed, b = local.port }),
+    ]
+    undecided = tomap({ a = local.mixed })
+    objects   = tolist([{ name = local.name, id = local.id }])
+    reordered = toset([{ n = length(local.id), port = local.port }, { n = 77, port = local.port }])
+    merged    = toset([{ n = min(length(local.id), 1), port = local.port }, { n = 1, port = local.port }])
+    equal     = toset([local.name, "db", "{{context.resource.properties.id ? \"db\" : \"a\"}}"])
+  })
+}
+
+resource "terraform_data" "consumer" {
+  input = local.resolved
+}
+
+output "result" {
+  value = local.resolved.maps[*].name
+}`, names)
+
+	step.ConfigPlanChecks = planChecks(plancheck.ExpectKnownOutputValue("result", names))
 
 	runSteps(t, providerFunctions, step)
 }

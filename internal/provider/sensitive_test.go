@@ -38,7 +38,7 @@ func TestSensitivePathsErrors(t *testing.T) {
 		"context.resource.propertis.password":   `Did you mean "properties"?`,
 		"context.resource.password":             `context.resource has no "password".`,
 		"resource.properties.password":          `Did you mean "context.resource.properties.password"?`,
-		"hunter2":                               "not the secret itself",
+		"hunter2":                               "Each entry must be a full path",
 		"context.resource.properties.users[0]":  "A path has only keys and dots",
 		"context.resource.properties.password ": "context.resource.properties.password",
 	}
@@ -67,6 +67,10 @@ func TestSensitivePathsNearMisses(t *testing.T) {
 		{"auth.passwd", "auth", ""},
 		{"Auth", "auth.password", "auth"},
 		{"tls.kye", "tls.key", "tls.key"},
+		{"password", "auth.password", "auth.password"},
+		{"password", "auth", "auth"},
+		{"password", "dns", ""},
+		{"pin.password", "auth.password", ""},
 		{"auth.passwd", "dns", ""},
 		{"auth.passwd", "auth.password != null", ""},
 		{"dsn", "dns", ""},
@@ -79,9 +83,10 @@ func TestSensitivePathsNearMisses(t *testing.T) {
 	for _, test := range tests {
 		t.Run(test.listed+" beside "+test.expression, func(t *testing.T) {
 			state, diags := read(t, "paramresolver_parameters", object{
-				"context":         context,
-				"parameters":      object{"p": "{{" + prefix + test.expression + "}}"},
-				"sensitive_paths": stringSet(prefix + test.listed),
+				"context":                 context,
+				"parameters":              object{"p": "{{" + prefix + test.expression + "}}"},
+				"sensitive_paths":         stringSet(prefix + test.listed),
+				"nonsensitive_parameters": stringSet("p"),
 			})
 
 			got := formatDiagnostics(diags)
@@ -94,13 +99,36 @@ func TestSensitivePathsNearMisses(t *testing.T) {
 	}
 }
 
-func TestSensitiveParametersRejectsNestedName(t *testing.T) {
-	_, diags := read(t, "paramresolver_parameters", object{
-		"context":              object{},
-		"parameters":           object{"env": object{"PIN": "1234"}},
-		"sensitive_parameters": stringSet("env.PIN"),
-	})
+func TestSensitiveParametersMustBeTopLevel(t *testing.T) {
+	for _, entry := range []string{"env.PIN", "PIN", "1234", "logi", "context.resource.properties.pin"} {
+		state, diags := read(t, "paramresolver_parameters", object{
+			"context":              object{},
+			"parameters":           object{"env": object{"PIN": "1234"}, "login": "x"},
+			"sensitive_parameters": stringSet(entry),
+		})
 
-	checkEqual(t, formatDiagnostics(diags[:1]), "ERROR: Invalid sensitive_parameters\n"+
-		`There is no top-level parameter "env.PIN", so this entry protects nothing. Did you mean "env"?`)
+		got := formatDiagnostics(diags)
+		if state != nil || !strings.Contains(got, "protects nothing") || strings.Contains(got, entry) {
+			t.Errorf("%q: got %q, want an error that does not repeat the entry", entry, got)
+		}
+	}
+}
+
+// Neither a condition nor a waiver moves a parameter.
+func TestSensitivityIsStable(t *testing.T) {
+	for auth, want := range map[bool]string{true: "hunter2", false: ""} {
+		state, diags := read(t, "paramresolver_parameters", object{
+			"context": contextWith(object{"auth": auth, "pin": "hunter2"}),
+			"parameters": object{
+				"a": `{{context.resource.properties.auth ? context.resource.properties.pin : ""}}`,
+				"b": "x",
+			},
+			"sensitive_paths":         stringSet("context.resource.properties.pin"),
+			"sensitive_parameters":    stringSet("b"),
+			"nonsensitive_parameters": stringSet("a", "b"),
+		})
+
+		checkEqual(t, formatDiagnostics(diags), "")
+		checkEqual(t, state["sensitive_resolved"], object{"a": want, "b": "x"})
+	}
 }

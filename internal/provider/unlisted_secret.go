@@ -4,6 +4,7 @@
 package provider
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -11,73 +12,68 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
-// Terraform does not tell a provider which values are sensitive. This file recognizes by its name a
-// secret that the data source would show.
+// Terraform does not tell a provider which values are sensitive. This file recognizes a secret that
+// the data source would show, by its name or its format. It errs on the side of warning, because
+// "nonsensitive_parameters" waives the warning.
 
 var (
-	// secretSuffixes end the names of secrets. Most words need a qualifier: a "tlsSecret" is the
-	// name of a Kubernetes object, and a "partitionKey" or a "pageToken" is public.
-	secretSuffixes = []string{
-		"password", "passwordwo", "passwd", "passphrase", "adminpwd", "dbpass", "dbpwd",
-		"apisecret", "appsecret", "clientsecret", "jwtsecret", "sessionsecret", "sharedsecret", "signingsecret",
-		"webhooksecret",
-		"accesstoken", "apitoken", "authtoken", "bearertoken", "refreshtoken", "sastoken", "sessiontoken",
-		"bottoken", "githubtoken", "gitlabtoken", "vaulttoken",
-		"accountkey", "apikey", "privatekey", "secretaccesskey",
-	}
+	// secretName matches the end of a name in lower case and without separators. A key needs a
+	// qualifier, since most keys are public: "partitionKey", "kmsKey", or the key of a tag.
+	secretName = regexp.MustCompile(`(password(wo)?|passwd|passphrase|dbpass|.pwd|secret|token|credentials?|` +
+		`connectionstrings?|(access|account|admin|api|auth|encryption|license|master|primary|private|` +
+		`secondary|secret|shared|signing)key)\d*$`)
 
-	// secretNames are the names of secrets only if they stand alone.
-	secretNames = []string{"secret", "secretkey", "token"}
+	// embeddedPassword matches a password in a URL or a connection string.
+	embeddedPassword = regexp.MustCompile(`(?i)://[^\s/:]*:[^\s/@]+@|(password|;\s*pwd|(account|access)key)=[^\s;&]`)
 
-	// settingVerbs start the names of settings about a secret, such as "requirePassword".
-	settingVerbs = []string{
-		"allow", "create", "disable", "enable", "generate", "has", "is", "manage", "require", "reset", "rotate",
-		"show", "use",
-	}
+	// blankOrSwitch matches the values of settings about a secret, such as "requirePassword".
+	blankOrSwitch = regexp.MustCompile(`(?i)^(|true|false|yes|no|enabled|disabled)$`)
 )
 
-// isSecretName reports whether the last segment of a dotted name plainly holds a secret.
-func isSecretName(name string) bool {
-	words := diag.Words(name[strings.LastIndexByte(name, '.')+1:])
-	if len(words) == 0 || slices.Contains(settingVerbs, words[0]) {
+// looksSecret reports whether v is a string that contains a password or has the name of a secret.
+func looksSecret(name string, v value.Value) bool {
+	s, ok := v.(value.String)
+	if !ok || blankOrSwitch.MatchString(string(s)) {
 		return false
 	}
 
-	joined := strings.TrimRight(strings.Join(words, ""), "0123456789")
-	endsWith := func(suffix string) bool { return strings.HasSuffix(joined, suffix) }
-
-	return slices.Contains(secretNames, joined) || slices.ContainsFunc(secretSuffixes, endsWith)
+	return secretName.MatchString(strings.Join(diag.Words(name), "")) || embeddedPassword.MatchString(string(s))
 }
 
-// unlistedWarnings warns once about each parameter in plain, the value of "resolved", that has a
-// non-empty string from or under the name of a secret.
-func (s *secrets) unlistedWarnings(plain value.Value) diag.Diagnostics {
+// unlistedWarnings warns once about each resolved parameter that seems to contain a secret, and is
+// neither sensitive nor waived.
+func (s *secrets) unlistedWarnings(resolved value.Value) diag.Diagnostics {
+	if !s.complete {
+		return nil
+	}
+
 	var diags diag.Diagnostics
 
 	warned := map[string]bool{}
 	warn := func(parameter *value.Path, secret string) {
-		if warned[parameter.Root()] {
+		name := parameter.Root()
+		if warned[name] || s.isSensitive[name] || slices.Contains(s.waived, name) {
 			return
 		}
 
-		warned[parameter.Root()] = true
+		warned[name] = true
 
 		warning := pathErrorf(parameter, "%s looks like a secret, and plans show it in the resolved attribute. "+
-			"List its context path in sensitive_paths, or %s in sensitive_parameters.",
-			secret, diag.Quote(parameter.Root()))
+			"List its context path in sensitive_paths, or %s in sensitive_parameters. "+
+			"If it is not a secret, list %[2]s in nonsensitive_parameters.", secret, diag.Quote(name))
 		warning.Severity = diag.Warning
 		diags = append(diags, warning)
 	}
 
 	for _, e := range s.exposures() {
-		if v, err := s.read(e.path); err == nil && isNonEmptyString(v) && isSecretName(e.path.Property) {
-			warn(e.parameter, e.path.Text)
+		if looksSecret(lastSegment(e.path), e.value) {
+			warn(e.parameter, e.path)
 		}
 	}
 
-	for parameter, v := range value.Walk(plain) {
+	for parameter, v := range value.Walk(resolved) {
 		switch {
-		case isNonEmptyString(v) && isSecretName(lastKey(parameter)):
+		case looksSecret(lastKey(parameter), v):
 			warn(parameter, parameter.String())
 		case isSecretEntry(v):
 			warn(parameter.Child("value"), parameter.Child("value").String())
@@ -90,19 +86,8 @@ func (s *secrets) unlistedWarnings(plain value.Value) diag.Diagnostics {
 // isSecretEntry reports whether v is a secret in the form that containers take environment
 // variables in: { name = "DB_PASSWORD", value = "..." }.
 func isSecretEntry(v value.Value) bool {
-	entry, ok := v.(value.Object)
-	if !ok {
-		return false
-	}
-
-	name, ok := entry.Get("name").(value.String)
-
-	return ok && isSecretName(string(name)) && isNonEmptyString(entry.Get("value"))
-}
-
-func isNonEmptyString(v value.Value) bool {
-	s, ok := v.(value.String)
-	return ok && s != ""
+	name, ok := value.Lookup(v, "name").(value.String)
+	return ok && looksSecret(string(name), value.Lookup(v, "value"))
 }
 
 // lastKey returns the last object key in a path, or "" if it has none.

@@ -23,6 +23,10 @@ func TestUnlistedSecrets(t *testing.T) {
 		{"password", "{{" + password + "}}", "password", password},
 		{"password_wo", "x", "password_wo", "password_wo"},
 		{"vars", tuple{object{"name": "GITHUB_TOKEN", "value": "x"}}, "vars[0].value", "vars[0].value"},
+		{"connectionString", "x", "connectionString", "connectionString"},
+		{"primary_key", "x", "primary_key", "primary_key"},
+		{"cache", "redis://:x@host", "cache", "cache"},
+		{"sql", "Server=host;Password=x", "sql", "sql"},
 		{name: "reference", value: object{"name": "DB_PASSWORD", "secretRef": "x"}},
 		{name: "directory", value: object{"name": "PWD", "value": "/app"}},
 		{name: "mode", value: "{{" + password + ` ? "on" : "off"}}`},
@@ -30,7 +34,8 @@ func TestUnlistedSecrets(t *testing.T) {
 		{name: "randomPassword", value: true},
 		{name: "requirePassword", value: "yes"},
 		{name: "secretName", value: "x"},
-		{name: "existingSecret", value: "x"},
+		{name: "partitionKey", value: "x"},
+		{name: "endpoint", value: "https://app@example.com:443/@me"},
 		{name: "passwordAuth", value: "Enabled"},
 	}
 
@@ -45,7 +50,8 @@ func TestUnlistedSecrets(t *testing.T) {
 			if test.secret != "" {
 				want = fmt.Sprintf("WARNING: Possible mistake in parameter %s\n"+
 					"%s looks like a secret, and plans show it in the resolved attribute. "+
-					"List its context path in sensitive_paths, or %q in sensitive_parameters.",
+					"List its context path in sensitive_paths, or %q in sensitive_parameters. "+
+					"If it is not a secret, list %[3]q in nonsensitive_parameters.",
 					test.parameter, test.secret, test.name)
 			}
 

@@ -29,20 +29,21 @@ func TestTypesArePreserved(t *testing.T) {
 	)
 
 	tests := map[string]struct{ parameters, want any }{
-		"map of strings":             {mapOf(name), mapOf("orders")},
-		"map with another type":      {mapOf(port), object{"a": portNumber}},
-		"map without expressions":    {mapOf(json.Number("0.1")), mapOf(json.Number("0.1"))},
-		"list of strings":            {stringList(name, "b"), stringList("orders", "b")},
-		"list with another type":     {stringList(port, "b"), tuple{portNumber, "b"}},
-		"set of strings":             {stringSet(name, "b"), stringSet("orders", "b")},
-		"set with another type":      {stringSet("b", port), tuple{"b", portNumber}},
-		"null attribute":             {object{"a": nullNumber}, object{"a": nullNumber}},
-		"null":                       {nullString, nullString},
-		"empty list":                 {emptyList, emptyList},
-		"integer with low precision": {largeInteger, json.Number("18446744073709551557")},
-		"unknown string":             {object{"a": unknownString}, object{"a": unknownDynamic}},
-		"unknown number":             {object{"a": unknownNumber}, object{"a": unknownNumber}},
-		"list whose type may change": {stringList(unknownString), unknownDynamic},
+		"map of strings":              {mapOf(name), mapOf("orders")},
+		"map with another type":       {mapOf(port), object{"a": portNumber}},
+		"map without expressions":     {mapOf(json.Number("0.1")), mapOf(json.Number("0.1"))},
+		"list of strings":             {stringList(name, "b"), stringList("orders", "b")},
+		"list with another type":      {stringList(port, "b"), tuple{portNumber, "b"}},
+		"set of strings":              {stringSet(name, "b"), stringSet("orders", "b")},
+		"set with another type":       {stringSet("b", port), tuple{"b", portNumber}},
+		"null attribute":              {object{"a": nullNumber}, object{"a": nullNumber}},
+		"null":                        {nullString, nullString},
+		"empty list":                  {emptyList, emptyList},
+		"integer with low precision":  {largeInteger, json.Number("18446744073709551557")},
+		"unknown string":              {object{"a": unknownString}, object{"a": unknownDynamic}},
+		"unknown number":              {object{"a": unknownNumber}, object{"a": unknownNumber}},
+		"list with an unknown string": {stringList(unknownString, name), stringList(unknownString, "orders")},
+		"set with an unknown string":  {stringSet(unknownString, name), unknownDynamic},
 	}
 
 	for name, test := range tests {

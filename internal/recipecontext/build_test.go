@@ -281,8 +281,8 @@ func TestBuildPropertiesAndConnections(t *testing.T) {
 			name:        "unknown connection",
 			connections: value.Map{"c": unknown},
 			want: leaves{
-				"connections.c":                   unknown,
-				"properties.connections.c.source": unknown,
+				"connections.c":          unknown,
+				"properties.connections": unknown,
 			},
 		},
 		{

@@ -193,7 +193,12 @@ func Lookup(v Value, keys ...string) Value {
 			}
 		}
 
-		if !IsKnown(v) || IsOpen(v) {
+		if unknown, ok := v.(Unknown); ok {
+			v = unknown.Element(key)
+			continue
+		}
+
+		if IsDeferred(v) || IsOpen(v) {
 			return Derive(KindAny, v)
 		}
 

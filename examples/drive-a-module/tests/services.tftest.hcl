@@ -8,17 +8,14 @@ run "create" {
     condition     = output.services.worker.port == 8080
     error_message = "A service without a port must use the default port."
   }
-}
 
-run "move_the_database" {
-  command = plan
-
-  variables {
-    database_host = "orders-2.example.com"
+  assert {
+    condition     = output.secrets.web.databaseUrl == "postgres://web:not-for-production@orders.example.com"
+    error_message = "The URL must contain the password."
   }
 
   assert {
-    condition     = output.services.web.name == "shop-web"
-    error_message = "The name must be known in the plan, or a new host replaces the service."
+    condition     = !contains(keys(output.services.web), "databaseUrl")
+    error_message = "The URL must not appear in plans."
   }
 }

@@ -27,49 +27,38 @@ variable "parameters" {
   type = any
 }
 
-variable "secret_parameters" {
-  description = "The parameters that may read the password."
-  type        = any
-}
+data "paramresolver_parameters" "service" {
+  for_each = var.services
 
-locals {
-  resolved = {
-    for name, service in var.services : name => provider::paramresolver::resolve({
-      resource = {
-        name        = name
-        properties  = service
-        connections = { database = { properties = { host = var.database_host } } }
+  context = {
+    resource = {
+      name       = each.key
+      properties = each.value
+      connections = {
+        database = { properties = { host = var.database_host, password = var.database_password } }
       }
-    }, var.parameters, { strict = true })
+    }
   }
 
-  # One sensitive argument makes the whole result sensitive, so resolve secrets separately.
-  secrets = {
-    for name, service in var.services : name => provider::paramresolver::resolve({
-      resource = {
-        name        = name
-        properties  = service
-        connections = { database = { properties = { host = var.database_host, password = var.database_password } } }
-      }
-    }, var.secret_parameters, { strict = true })
-  }
+  parameters      = var.parameters
+  sensitive_paths = ["context.resource.connections.database.properties.password"]
+  strict          = true
+  strict_paths    = true
 }
 
 # Like most cloud resources, this one is replaced if its name changes.
 resource "terraform_data" "service" {
   for_each = var.services
 
-  triggers_replace = local.resolved[each.key].name
-  input            = local.resolved[each.key]
-}
-
-# Keep secrets out of "input", because terraform_data copies it to "output", which plans show.
-resource "terraform_data" "secret" {
-  for_each = var.services
-
-  triggers_replace = local.secrets[each.key]
+  triggers_replace = data.paramresolver_parameters.service[each.key].resolved.name
+  input            = data.paramresolver_parameters.service[each.key].resolved
 }
 
 output "resolved" {
-  value = local.resolved
+  value = { for name, service in data.paramresolver_parameters.service : name => service.resolved }
+}
+
+output "secrets" {
+  value     = { for name, service in data.paramresolver_parameters.service : name => service.sensitive_resolved }
+  sensitive = true
 }

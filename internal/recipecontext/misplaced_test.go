@@ -1,0 +1,35 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package recipecontext_test
+
+import (
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/fixture"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/recipecontext"
+)
+
+func TestMisplaced(t *testing.T) {
+	context := fixture.Value(t, `{
+		"properties": {"size": "S"}, "kubernetes": {}, "connections": null, "future": {},
+		"runtime": {"aci": {"resourceGroup": {}}},
+		"resource": {
+			"application": {"name": "shop"}, "environment": "an ID",
+			"properties": {"connections": {}, "environment": {}},
+			"connections": {"azure": {"properties": {}, "secrets": {}}}
+		}
+	}`)
+
+	want := []recipecontext.MisplacedKey{
+		{Key: "kubernetes", Parent: "context", Home: "context.runtime"},
+		{Key: "properties", Parent: "context", Home: "context.resource"},
+		{Key: "application", Parent: "context.resource", Home: "context"},
+	}
+
+	if diff := cmp.Diff(want, recipecontext.Misplaced(context)); diff != "" {
+		t.Errorf("keys differ (-want +got):\n%s", diff)
+	}
+}
