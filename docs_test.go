@@ -12,9 +12,9 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/fixture"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/provider"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/fixture"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 

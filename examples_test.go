@@ -13,8 +13,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/acctest"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/cli"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/acctest"
 )
 
 // The recipes of the examples can be deployed: their modules accept what they pass.

@@ -13,7 +13,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/cli"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/fixture"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/fixture"
 )
 
 func TestMain(m *testing.M) {

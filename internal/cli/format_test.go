@@ -8,8 +8,8 @@ import (
 
 	"github.com/fatih/color"
 
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
 )
 
 func TestSanitize(t *testing.T) {

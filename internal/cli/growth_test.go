@@ -11,12 +11,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/bicep/syntax"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/bicep/syntax"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/matrix"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/workspace"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/yaml"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/cli"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/render"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/resourcetype"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/workspace"
 )
 
 // The parts of a generated repository. Each is repeated with a number in place of NUMBER.
@@ -48,7 +48,7 @@ func BenchmarkGrowth(b *testing.B) {
 	operations := []struct {
 		name string
 		run  func(*testing.B)
-	}{{"check", command("check")}, {"render", command("render")}, {"matrix", matrix}}
+	}{{"check", command("check")}, {"render", command("render")}, {"matrix", tabulate}}
 
 	for _, operation := range operations {
 		for _, n := range []int{100, 1000} {
@@ -62,7 +62,7 @@ func BenchmarkGrowth(b *testing.B) {
 				start := time.Now()
 
 				for range b.N {
-					resourcetype.ParseYAML(read(b, "types.yaml"))
+					yaml.Parse(read(b, "types.yaml"))
 					syntax.Parse(read(b, "main.bicep"))
 				}
 
@@ -82,7 +82,7 @@ func command(name string) func(*testing.B) {
 	}
 }
 
-func matrix(b *testing.B) {
+func tabulate(b *testing.B) {
 	b.Helper()
 
 	ws, err := workspace.Load([]*source.File{read(b, "types.yaml"), read(b, "main.bicep")}, workspace.Options{})
@@ -90,7 +90,7 @@ func matrix(b *testing.B) {
 		b.Fatal(err)
 	}
 
-	render.Matrix(ws.Packs[0].Recipes, ws.Types)
+	matrix.Table(ws.Packs[0].Recipes, ws.Types)
 }
 
 // generateRepository changes to a new directory with n types, recipes and resources.

@@ -8,8 +8,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
 )
 
 // limits lists how far metrics of the Go runtime may grow during a command. The total of all

@@ -12,10 +12,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/module"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/workspace"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/module"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/workspace"
 )
 
 // options holds the arguments that check and render have in common, added to the configuration.

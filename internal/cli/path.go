@@ -11,8 +11,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/source"
 )
 
 // readFile reads a file at a trusted path.

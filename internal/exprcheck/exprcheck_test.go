@@ -11,8 +11,8 @@ import (
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/exprcheck"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/fixture"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/fixture"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 

@@ -10,8 +10,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/fixture"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/fixture"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 

@@ -12,7 +12,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-testing/statecheck"
 	"github.com/hashicorp/terraform-plugin-testing/tfjsonpath"
 
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/acctest"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/acctest"
 )
 
 func TestAccParametersEphemeralResource(t *testing.T) {

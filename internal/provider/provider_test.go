@@ -19,7 +19,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-testing/statecheck"
 	"github.com/hashicorp/terraform-plugin-testing/tfversion"
 
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/acctest"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/acctest"
 )
 
 // This file has the inputs that tests share, and the helpers of acceptance tests.

@@ -9,7 +9,7 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-testing/knownvalue"
 
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/fixture"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/fixture"
 )
 
 func TestAccRenderFunction(t *testing.T) {

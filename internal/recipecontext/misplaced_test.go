@@ -8,8 +8,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/fixture"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/recipecontext"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/fixture"
 )
 
 func TestMisplaced(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/fixture"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/fixture"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 

@@ -1,0 +1,84 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package lint
+
+import (
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/workspace"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/recipecontext"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+// Rules about environments.
+
+func init() {
+	register(
+		&Rule{
+			ID:       "unknown-pack",
+			Severity: diag.Warning,
+			Doc: "An environment lists a recipe pack that is not in the files, but a pack with a similar name is. " +
+				"If the name is misspelled, the environment does not get the pack's recipes.",
+			Causes: []error{workspace.ErrUnknownPack},
+		},
+		&Rule{
+			ID:       "shared-namespace",
+			Severity: diag.Error,
+			Doc: "Two environments that are deployed together have the same Kubernetes namespace. Radius " +
+				"rejects the second.",
+			Run: checkSharedNamespaces,
+		},
+		&Rule{
+			ID:       "empty-namespace",
+			Severity: diag.Warning,
+			Doc: "A recipe reads the Kubernetes namespace, but the environment has no Kubernetes provider, so " +
+				"the module receives an empty string.",
+			Run: eachExpression(checkEmptyNamespace),
+		},
+	)
+}
+
+// checkSharedNamespaces compares only the environments of one deployment, because others may be in
+// different clusters.
+func checkSharedNamespaces(pass *Pass) {
+	type claim struct {
+		entrypoint *workspace.Entrypoint
+		namespace  string
+	}
+
+	owners := map[claim]*workspace.Environment{}
+
+	for _, e := range pass.ws.Environments {
+		n := e.Providers().Get("kubernetes").Get("namespace")
+
+		namespace, _ := n.AsString()
+		if namespace == "" || !e.Certain {
+			continue
+		}
+
+		key := claim{e.Entrypoint, namespace}
+		if owner := owners[key]; owner != nil && owner.Name != e.Name {
+			pass.reportf(atKey(n), "The environment %s has this namespace already, and Radius allows only one "+
+				"environment per namespace. Choose a different namespace.", diag.Quote(owner.Name))
+
+			continue
+		}
+
+		owners[key] = e
+	}
+}
+
+// checkEmptyNamespace relies on pkg/recipes/configloader/environment.go in Radius.
+func checkEmptyNamespace(pass *Pass, e *expression) {
+	providers := e.recipe.Environment.Providers()
+	if !providers.IsObject() || e.template.fragment || !value.IsNull(value.Lookup(providers.Value, "kubernetes")) {
+		return
+	}
+
+	// Any other expression may be a test for that very case.
+	if path, ok := e.Root.(*paramresolver.Path); ok && recipecontext.SectionOf(path.Text) == recipecontext.Runtime {
+		pass.reportf(e.at(path.Span()), "The environment has no Kubernetes provider, so %s is empty. "+
+			"Set providers.kubernetes.namespace in the environment.", path.Text)
+	}
+}

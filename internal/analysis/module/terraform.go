@@ -1,0 +1,145 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package module
+
+import (
+	"maps"
+	"path"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/ext/typeexpr"
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+	hcljson "github.com/hashicorp/hcl/v2/json"
+	"github.com/zclconf/go-cty/cty"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+)
+
+// The parts of a file and of its variable blocks that make up the interface of a module.
+var (
+	fileSchema = &hcl.BodySchema{
+		Blocks: []hcl.BlockHeaderSchema{
+			{Type: "locals"},
+			{Type: "variable", LabelNames: []string{"name"}},
+			{Type: "output", LabelNames: []string{"name"}},
+		},
+	}
+
+	variableSchema = &hcl.BodySchema{
+		Attributes: []hcl.AttributeSchema{{Name: "type"}, {Name: "default"}},
+		Blocks:     []hcl.BlockHeaderSchema{{Type: "validation"}},
+	}
+)
+
+// A terraformFile is a parsed .tf or .tf.json file.
+type terraformFile struct {
+	source *source.File
+	body   hcl.Body
+}
+
+func (p *parsedFiles) addTerraform(src *source.File) *diag.Diagnostic {
+	file, diags := hclsyntax.ParseConfig([]byte(src.Text), src.Name, hcl.InitialPos)
+	return p.addHCL(src, file, diags)
+}
+
+func (p *parsedFiles) addTerraformJSON(src *source.File) *diag.Diagnostic {
+	file, diags := hcljson.Parse([]byte(src.Text), src.Name)
+	return p.addHCL(src, file, diags)
+}
+
+// addHCL adds the result of parsing src, or returns its first error.
+func (p *parsedFiles) addHCL(src *source.File, file *hcl.File, diags hcl.Diagnostics) *diag.Diagnostic {
+	if diags.HasErrors() {
+		subject := diags[0].Subject
+		return diag.Errorf(source.ErrSyntax, src.Range(subject.Start.Byte, subject.End.Byte), "%s", diags[0].Detail)
+	}
+
+	p.terraform = append(p.terraform, terraformFile{source: src, body: file.Body})
+
+	return nil
+}
+
+// readTerraform returns the interface of a Terraform module. It skips malformed blocks.
+func readTerraform(files []terraformFile) *Module {
+	m, locals := newModule(Terraform), hcl.Attributes{}
+
+	for _, file := range overridesLast(files) {
+		content, _, _ := file.body.PartialContent(fileSchema)
+
+		for _, block := range content.Blocks {
+			switch block.Type {
+			case "locals":
+				attributes, _ := block.Body.JustAttributes()
+				maps.Copy(locals, attributes)
+			case "variable":
+				m.mergeVariable(file.source, block, locals)
+			case "output":
+				m.Outputs = append(m.Outputs, block.Labels[0])
+			}
+		}
+	}
+
+	return m
+}
+
+// overridesLast returns the files in the order in which Terraform merges them. See
+// https://developer.hashicorp.com/terraform/language/files/override.
+func overridesLast(files []terraformFile) []terraformFile {
+	var primary, overrides []terraformFile
+
+	for _, file := range files {
+		name := strings.TrimSuffix(path.Base(file.source.Name), ".json")
+		if name == "override.tf" || strings.HasSuffix(name, "_override.tf") {
+			overrides = append(overrides, file)
+		} else {
+			primary = append(primary, file)
+		}
+	}
+
+	return append(primary, overrides...)
+}
+
+// mergeVariable declares a variable, or overrides the arguments of its earlier declaration.
+func (m *Module) mergeVariable(file *source.File, block *hcl.Block, locals hcl.Attributes) {
+	name := block.Labels[0]
+	content, _, _ := block.Body.PartialContent(variableSchema)
+
+	if m.Inputs[name] == nil {
+		declared := &variable{
+			name: name, constraint: cty.DynamicPseudoType, validations: validationsOf(file, content), locals: locals,
+		}
+		m.addInput(name, &Input{Required: true, variable: declared})
+	}
+
+	input := m.Inputs[name]
+
+	if content.Attributes["default"] != nil {
+		input.Required = false
+	}
+
+	if argument := content.Attributes["type"]; argument != nil {
+		input.variable.constraint, input.variable.defaults = parseConstraint(argument.Expr)
+	}
+}
+
+// parseConstraint returns a type constraint and the defaults of its optional attributes, if any. A
+// constraint that is not understood accepts any value.
+func parseConstraint(expr hcl.Expression) (cty.Type, *typeexpr.Defaults) {
+	// Terraform still accepts these shorthands of version 0.11.
+	switch hcl.ExprAsKeyword(expr) {
+	case "list":
+		return cty.List(cty.DynamicPseudoType), nil
+	case "map":
+		return cty.Map(cty.DynamicPseudoType), nil
+	}
+
+	constraint, defaults, diags := typeexpr.TypeConstraintWithDefaults(expr)
+	if diags.HasErrors() {
+		return cty.DynamicPseudoType, nil
+	}
+
+	return constraint, defaults
+}

@@ -1,0 +1,81 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package module_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/module"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+// rejects reports whether a validation block with the given condition rejects a value.
+func rejects(t *testing.T, condition string) bool {
+	t.Helper()
+
+	code := fmt.Sprintf("variable a {\nvalidation {\ncondition = %s\nerror_message = \"No.\"\n}\n}", condition)
+
+	return len(parse(t, source.NewFile("main.tf", code)).Input("a").Validate(value.Int(1))) > 0
+}
+
+func TestFunctions(t *testing.T) {
+	for _, truth := range []string{
+		`alltrue([]) && alltrue([true, "true"]) && !alltrue([true, null])`,
+		`!anytrue([]) && anytrue([null, true])`,
+		`cidrhost("10.0.0.0/24", -1) == "10.0.0.255" && !can(cidrhost("10.0.0.0", 0))`,
+		`cidrnetmask("10.0.0.0/12") == "255.240.0.0" && !can(cidrnetmask("::/8"))`,
+		`cidrsubnet("10.0.0.0/16", 8, 2) == "10.0.2.0/24"`,
+		`coalesce(null, "", "a") == "a" && coalesce(null, 1) == 1 && !can(coalesce(""))`,
+		`index(["a", "b"], "b") == 1 && !can(index(["a"], "b"))`,
+		`length("äb") == 2 && length({ a = 1 }) == 1 && length([]) == 0`,
+		`lookup({ a = 1 }, "a") == 1 && lookup({}, "a", null) == null && lookup(tomap({ a = "" }), "b", 1) == "1"`,
+		`replace("a/b", "/", "") == "ab" && replace("ab", "/[a]/", "") == "b"`,
+		`startswith("ab", "a") && endswith("ab", "b") && !strcontains("ab", "c")`,
+		`format("%03d", 1) == "001" && formatlist("%s!", ["a"])[0] == "a!"`,
+		`sum([1, "2"]) == 3 && !can(sum([]))`,
+	} {
+		if !rejects(t, "!("+truth+")") {
+			t.Errorf("%s is not true", truth)
+		}
+	}
+}
+
+func TestUncertainConditionIsSkipped(t *testing.T) {
+	for _, condition := range []string{
+		`can(file("a"))`,
+		`can(provider::a::b(1))`,
+		`can(data.a.b.c)`,
+		`can(var["a"])`,
+		`try(var.other.enabled, false)`,
+		`try(local.undeclared, false)`,
+		`can(cidrhost("010.0.0.0/8", 0))`,
+		`alltrue([var.other])`,
+		`anytrue([var.other])`,
+		`var.a.b`,
+		`can(format("%2000000000s", ""))`,
+	} {
+		if rejects(t, condition) || rejects(t, "!"+condition) {
+			t.Errorf("%s is not skipped", condition)
+		}
+	}
+}
+
+func TestFailingTemplate(t *testing.T) {
+	for template, want := range map[string]string{
+		"home/${aws:username}":  "${",
+		"echo ${HOME}":          "${",
+		"${var.name}":           "${",
+		"a ${":                  "${",
+		"%{User-Agent}i":        "%{",
+		"$${HOME} %%{a} $ {":    "",
+		"${1 + 1} ${path.root}": "",
+		"%{if true}a%{endif}":   "",
+	} {
+		if got := module.FailingTemplate(value.Text{Source: template}); got != want {
+			t.Errorf("FailingTemplate(%q) = %q, want %q", template, got, want)
+		}
+	}
+}

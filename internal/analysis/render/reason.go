@@ -1,0 +1,81 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package render
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/bicep/eval"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+// An explanation is a reason for deferring a value, in a sentence that tells the user what to pass.
+type explanation string
+
+func (e explanation) Error() string { return string(e) }
+
+const (
+	errNoResourceGroup explanation = "The value depends on the Radius resource group. " +
+		"Pass the name of the resource group, or the ID of the environment."
+	errNoEnvironment explanation = "The value depends on the environment. Pass the environment's file or ID."
+	errNoApplication explanation = `The value depends on the application. Pass its ID as the parameter "application".`
+	errNoProviders   explanation = "The value depends on the providers of the environment. " +
+		"Set the providers in the environment, and pass its file."
+	errNoManifest explanation = "The value depends on the defaults of a resource type. Pass the manifest of the type."
+	errExisting   explanation = "The value is unknown until deployment, " +
+		"because it depends on a resource that these files do not deploy."
+)
+
+// explain returns the sentences that say why a value is not wholly known, and what to pass to
+// resolve it.
+func explain(root value.Value) string {
+	var sentences []string
+
+	for _, v := range value.Walk(root) {
+		reason := value.OpenReason(v)
+		if deferred, ok := v.(*value.Deferred); ok {
+			reason = deferred.Reason
+		}
+
+		for _, part := range value.Reasons(reason) {
+			if sentence := sentenceFor(part); sentence != "" {
+				sentences = append(sentences, sentence)
+			}
+		}
+	}
+
+	slices.Sort(sentences)
+
+	return cmp.Or(strings.Join(slices.Compact(sentences), " "), "The value is unknown until deployment.")
+}
+
+// sentenceFor returns the sentence for a single reason, or "" if there is nothing specific to say.
+func sentenceFor(reason error) string {
+	switch reason := reason.(type) { //nolint:errorlint // The caller unwraps.
+	case explanation:
+		return string(reason)
+	case *diag.Diagnostic:
+		return reason.Text()
+	case *eval.UnsetParameterError:
+		return fmt.Sprintf("The Bicep parameter %q has no value. Pass one.", reason.Name)
+	case *eval.SecureParameterError:
+		return fmt.Sprintf("The Bicep parameter %q is secure, so its value is not shown.", reason.Name)
+	case *eval.UnknownFunctionError:
+		return fmt.Sprintf("The Bicep function %s is not evaluated before deployment.", reason.Call.Name)
+	}
+
+	switch {
+	case errors.Is(reason, eval.ErrDeployTime):
+		return "The value depends on the result of a deployment."
+	case errors.Is(reason, eval.ErrUnsupported):
+		return "The value depends on a Bicep operation that is not evaluated before deployment."
+	default:
+		return ""
+	}
+}

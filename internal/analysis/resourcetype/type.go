@@ -1,0 +1,57 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+// Package resourcetype reads the manifests of Radius resource types, and applies their schemas to
+// the properties of resources.
+package resourcetype
+
+import (
+	"errors"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/schema"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+)
+
+// Causes of diagnostics about manifests, besides [source.ErrSyntax].
+var (
+	// ErrInvalid means that Radius rejects the type.
+	ErrInvalid = errors.New("invalid resource type")
+
+	// ErrUndeclaredRequired means that an object requires a property that it does not declare.
+	// Radius accepts that, so the diagnostic is a warning.
+	ErrUndeclaredRequired = errors.New("required property is not declared")
+
+	// ErrDuplicate means that a type has different definitions, and none is the nearest.
+	ErrDuplicate = errors.New("duplicate resource type")
+)
+
+// A Type is a resource type.
+type Type struct {
+	// Name is the fully qualified name, such as "Radius.Data/redisCaches".
+	Name  string
+	Range diag.Range
+
+	// Manual reports whether the type has the capability ManualResourceProvisioning, so that no
+	// recipe runs for it.
+	Manual bool
+
+	// Schema describes the properties in the default API version, or else in the latest.
+	Schema *schema.Schema
+
+	// Versions maps each API version to its schema. It is empty if the definition could not be
+	// read; Schema then accepts any properties.
+	Versions map[string]*schema.Schema
+
+	// Errors lists the reasons for which Radius rejects the type or its manifest.
+	Errors diag.Diagnostics
+}
+
+// Version returns the schema of an API version, or nil if the type is known not to have that
+// version.
+func (t *Type) Version(name string) *schema.Schema {
+	if len(t.Versions) == 0 {
+		return t.Schema
+	}
+
+	return t.Versions[name]
+}
