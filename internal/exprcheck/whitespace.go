@@ -5,6 +5,7 @@ package exprcheck
 
 import (
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -53,6 +54,9 @@ func SurroundingWhitespace(t paramresolver.Template) diag.Diagnostics {
 	return diags
 }
 
+// assignment matches the start of a line that sets an environment variable.
+var assignment = regexp.MustCompile(`^[A-Z_][A-Z_\d]*=`)
+
 // isDocument reports whether t is a script or a configuration file rather than a name: it has
 // several lines, or one terminated line with several words or an assignment.
 func isDocument(t paramresolver.Template) bool {
@@ -65,14 +69,12 @@ func isDocument(t paramresolver.Template) bool {
 		return false
 	}
 
-	separators := func(s string) int { return strings.Count(s, " ") + strings.Count(s, "=") }
-
-	outsideExpressions := separators(text)
+	spaces := strings.Count(text, " ")
 	for _, e := range t.Expressions {
-		outsideExpressions -= separators(e.Source)
+		spaces -= strings.Count(e.Source, " ")
 	}
 
-	return outsideExpressions > 0
+	return spaces > 0 || assignment.MatchString(text)
 }
 
 func whitespaceWarning(e paramresolver.Expression, span value.Span, whitespace, side string) *diag.Diagnostic {

@@ -26,10 +26,11 @@ func TestSurroundingWhitespace(t *testing.T) {
 
 func TestErrLineBreak(t *testing.T) {
 	tests := map[string]error{
-		"{{context.resource.name}}\n": exprcheck.ErrLineBreak,
-		"\n{{context.resource.name}}": exprcheck.ErrLineBreak,
-		"db-{{context.a == 1}}\n":     exprcheck.ErrLineBreak,
-		"{{context.resource.name}} ":  nil,
+		"{{context.resource.name}}\n":   exprcheck.ErrLineBreak,
+		"\n{{context.resource.name}}":   exprcheck.ErrLineBreak,
+		"Server=h;User={{context.a}}\n": exprcheck.ErrLineBreak,
+		"db-{{context.a == 1}}\n":       exprcheck.ErrLineBreak,
+		"{{context.resource.name}} ":    nil,
 	}
 
 	for input, want := range tests {

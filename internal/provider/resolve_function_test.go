@@ -78,7 +78,7 @@ output "result" {
 
 // The CLI rejects a resource whose input changes its type or a known value between plan and apply.
 func TestAccResolveFunctionUnknownInCollections(t *testing.T) {
-	names := knownvalue.ListExact(slices.Repeat([]knownvalue.Check{knownvalue.StringExact("db")}, 5))
+	names := knownvalue.ListExact(slices.Repeat([]knownvalue.Check{knownvalue.StringExact("db")}, 6))
 
 	step := outputStep(upstream+`
 resource "terraform_data" "config" {
@@ -103,7 +103,8 @@ locals {
       tomap({ name = local.name, a = local.mixed, b = local.port }),
     ]
     undecided = tomap({ a = local.mixed })
-    objects   = tolist([{ name = local.name, id = local.id }])
+    objects   = tolist([{ name = local.name, ids = [local.id] }])
+    nested    = tomap({ a = toset([for id in split("-", local.id) : local.port]) })
     reordered = toset([{ n = length(local.id), port = local.port }, { n = 77, port = local.port }])
     merged    = toset([{ n = min(length(local.id), 1), port = local.port }, { n = 1, port = local.port }])
     equal     = toset([local.name, "db", "{{context.resource.properties.id ? \"db\" : \"a\"}}"])
@@ -115,7 +116,7 @@ resource "terraform_data" "consumer" {
 }
 
 output "result" {
-  value = local.resolved.maps[*].name
+  value = concat(local.resolved.maps[*].name, [local.resolved.objects[0].name])
 }`, names)
 
 	step.ConfigPlanChecks = planChecks(plancheck.ExpectKnownOutputValue("result", names))

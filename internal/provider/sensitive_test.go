@@ -57,7 +57,7 @@ func TestSensitivePathsNearMisses(t *testing.T) {
 
 	context := contextWith(object{
 		"auth": object{"password": "x"}, "config": object{"Db:Pin": "x"}, "tls.key": "x",
-		"dns": "x", "dsn": "x", "tokenUrl": "x", "pin": nil, "pins": "x",
+		"dns": "x", "dsn": "x", "tokenUrl": "x", "pin": nil, "pins": "x", "tags": tuple{object{"key": "x"}},
 	})
 
 	// An empty suggestion means that the path is accepted.
@@ -74,6 +74,7 @@ func TestSensitivePathsNearMisses(t *testing.T) {
 		{"auth.passwd", "dns", ""},
 		{"auth.passwd", "auth.password != null", ""},
 		{"dsn", "dns", ""},
+		{"key", "tags", ""},
 		{"pin", "pins", ""},
 		{"token", "tokenUrl", ""},
 		{"config.Db:Pin", "config", ""},
@@ -130,5 +131,6 @@ func TestSensitivityIsStable(t *testing.T) {
 
 		checkEqual(t, formatDiagnostics(diags), "")
 		checkEqual(t, state["sensitive_resolved"], object{"a": want, "b": "x"})
+		checkEqual(t, state["resolved"], object{})
 	}
 }

@@ -24,7 +24,8 @@ var (
 		`secondary|secret|shared|signing)key)\d*$`)
 
 	// embeddedPassword matches a password in a URL or a connection string.
-	embeddedPassword = regexp.MustCompile(`(?i)://[^\s/:]*:[^\s/@]+@|(password|;\s*pwd|(account|access)key)=[^\s;&]`)
+	embeddedPassword = regexp.MustCompile(
+		`(?i)://[^\s/:]*:[^\s/@]+@|(password|;\s*pwd|(account|access)key) *= *[^\s;&]`)
 
 	// blankOrSwitch matches the values of settings about a secret, such as "requirePassword".
 	blankOrSwitch = regexp.MustCompile(`(?i)^(|true|false|yes|no|enabled|disabled)$`)

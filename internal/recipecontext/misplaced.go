@@ -36,9 +36,11 @@ func misplacedIn(v value.Value, path string) []MisplacedKey {
 	var misplaced []MisplacedKey
 
 	for _, key := range object.Keys() {
+		element := object.Get(key)
+
 		if !IsUndefined(path, key) {
-			misplaced = append(misplaced, misplacedIn(object.Get(key), path+"."+key)...)
-		} else if home := homeOf(key); home != "" && object.Get(key).Kind() == value.KindObject {
+			misplaced = append(misplaced, misplacedIn(element, path+"."+key)...)
+		} else if home := homeOf(key); home != "" && !value.IsNull(element) && value.IsKnown(element) {
 			misplaced = append(misplaced, MisplacedKey{Key: key, Parent: path, Home: home})
 		}
 	}

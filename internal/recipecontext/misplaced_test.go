@@ -17,7 +17,7 @@ func TestMisplaced(t *testing.T) {
 		"properties": {"size": "S"}, "kubernetes": {}, "connections": null, "future": {},
 		"runtime": {"aci": {"resourceGroup": {}}},
 		"resource": {
-			"application": {"name": "shop"}, "environment": "an ID",
+			"application": "shop",
 			"properties": {"connections": {}, "environment": {}},
 			"connections": {"azure": {"properties": {}, "secrets": {}}}
 		}

@@ -27,6 +27,12 @@ variable "parameters" {
   type = any
 }
 
+variable "nonsensitive_parameters" {
+  description = "The parameters that only look like secrets, such as imagePullSecret."
+  type        = set(string)
+  default     = []
+}
+
 data "paramresolver_parameters" "service" {
   for_each = var.services
 
@@ -44,6 +50,8 @@ data "paramresolver_parameters" "service" {
   sensitive_paths = ["context.resource.connections.database.properties.password"]
   strict          = true
   strict_paths    = true
+
+  nonsensitive_parameters = var.nonsensitive_parameters
 }
 
 # Like most cloud resources, this one is replaced if its name changes.
