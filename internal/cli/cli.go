@@ -27,7 +27,6 @@ const (
 )
 
 // Run runs the command that args name, and returns the exit status. args excludes the program name.
-// The caller must then exit, which is all that stops a command that has exceeded its limits.
 func Run(version string, args []string, stdout, stderr io.Writer) int {
 	status, err := run(version, args, stdout, stderr)
 

@@ -39,6 +39,10 @@ func (o *options) newFlagSet() *flag.FlagSet {
 	flags.Func("module", "", appendTo(&o.moduleArgs))
 	flags.Func("types", "", appendTo(&o.types))
 	flags.Func("exclude", "", appendTo(&o.exclude))
+	flags.Func("ignore", "", func(list string) error {
+		o.ignore = append(o.ignore, strings.Fields(strings.ReplaceAll(list, ",", " "))...)
+		return nil
+	})
 
 	return flags
 }
@@ -78,59 +82,52 @@ func (o *options) parse(flags *flag.FlagSet, args []string) error {
 		o.paths = []string{"."}
 	}
 
+	for _, id := range o.ignore {
+		if err := checkRule(id); err != nil {
+			return err
+		}
+	}
+
 	return configErr
 }
 
-// run loads the workspace that the options describe, and calls command with it and the reader of
-// its files, both under a [watchdog]. It returns the exit status, or the reason why the command
-// could not run. Notes about skipped files go to stderr.
-func (o *options) run(stderr io.Writer, command func(*workspace.Workspace, *reader) (int, error)) (int, error) {
+// load returns the workspace that the options describe, and the reader of its files. Notes about
+// skipped files go to stderr.
+func (o *options) load(stderr io.Writer) (*workspace.Workspace, *reader, error) {
 	parameters, err := parseParameters(o.parameterArgs)
 	if err != nil {
-		return exitFailure, err
+		return nil, nil, err
 	}
 
-	locations, err := o.moduleLocations()
+	modules, optional, err := o.readModules()
 	if err != nil {
-		return exitFailure, err
+		return nil, nil, err
 	}
 
 	types, err := readTypes(o.types, o.exclude, stderr)
 	if err != nil {
-		return exitFailure, err
+		return nil, nil, err
 	}
 
 	// A directory of types is usually a clone of a catalog, whose packs are not the user's either.
 	r, err := readPaths(o.paths, slices.Concat(o.exclude, o.types), stderr)
 	if err != nil {
-		return exitFailure, err
+		return nil, nil, err
 	}
 
-	r.watchdog.fund(types...)
-
-	// The configuration describes the whole working directory, and not just a part of it.
-	isPartial := !slices.ContainsFunc(o.paths, func(name string) bool { return relativePath(".", name) == "." })
-
-	return r.watchdog.run(func() (int, error) {
-		modules, err := readModules(locations, &r.watchdog)
-		if err != nil {
-			return exitFailure, err
-		}
-
-		ws, invalid := workspace.Load(r.files, workspace.Options{
-			Parameters:         parameters,
-			OmitSecure:         true,
-			Modules:            modules,
-			AllowUnusedModules: isPartial && len(o.moduleArgs) == 0,
-			Types:              types,
-			Open:               r.open,
-		})
-		if invalid != nil {
-			return exitFailure, invalid
-		}
-
-		return command(ws, r)
+	ws, invalid := workspace.Load(r.files, workspace.Options{
+		Parameters:      parameters,
+		OmitSecure:      true,
+		Modules:         modules,
+		OptionalModules: optional,
+		Types:           types,
+		Open:            r.open,
 	})
+	if invalid != nil {
+		return nil, nil, invalid
+	}
+
+	return ws, r, nil
 }
 
 var parameterName = regexp.MustCompile(`^\w+$`)
@@ -152,45 +149,51 @@ func parseParameters(args []string) (value.Map, error) {
 	return parameters, nil
 }
 
-// moduleLocations returns the paths of the modules by source. A flag takes precedence over the
-// configuration.
-func (o *options) moduleLocations() (map[string]string, error) {
+// readModules returns the modules by source, and the sources that only the configuration names. A
+// flag takes precedence over the configuration.
+func (o *options) readModules() (modules map[string]*module.Module, configured []string, err error) {
 	locations := map[string]string{}
-	maps.Copy(locations, o.modules)
 
 	for _, arg := range o.moduleArgs {
 		separator := strings.LastIndexByte(arg, '=') // the source may end in ?ref=v1
 		if separator < 0 {
-			return nil, diag.Newf("The option -module must have the form SOURCE=PATH, not %s.", diag.Quote(arg))
+			return nil, nil, diag.Newf("The option -module must have the form SOURCE=PATH, not %s.", diag.Quote(arg))
 		}
 
 		locations[arg[:separator]] = arg[separator+1:]
 	}
 
-	return locations, nil
-}
-
-// readModules returns the modules at the given paths by source, and funds w with their files.
-func readModules(locations map[string]string, w *watchdog) (map[string]*module.Module, error) {
-	modules := map[string]*module.Module{}
-
-	for _, address := range slices.Sorted(maps.Keys(locations)) {
-		files, err := readModuleFiles(filepath.Clean(locations[address]))
-		if err != nil {
-			return nil, err
+	for address, location := range o.modules {
+		if _, hasFlag := locations[address]; !hasFlag {
+			locations[address] = location
+			configured = append(configured, address)
 		}
-
-		w.fund(files...)
-
-		m, invalid := module.Parse(files)
-		if invalid != nil {
-			return nil, diag.Newf("The module at %s cannot be used: %s", diag.Quote(locations[address]), invalid)
-		}
-
-		modules[address] = m
 	}
 
-	return modules, nil
+	modules = map[string]*module.Module{}
+
+	for _, address := range slices.Sorted(maps.Keys(locations)) {
+		if modules[address], err = readModule(locations[address]); err != nil {
+			return nil, nil, err
+		}
+	}
+
+	return modules, configured, nil
+}
+
+// readModule returns the module in a file or a directory.
+func readModule(location string) (*module.Module, error) {
+	files, err := readModuleFiles(filepath.Clean(location))
+	if err != nil {
+		return nil, err
+	}
+
+	m, invalid := module.Parse(files)
+	if invalid != nil {
+		return nil, diag.Newf("The module at %s cannot be used: %s", diag.Quote(location), invalid)
+	}
+
+	return m, nil
 }
 
 // chooseFormat returns the format with the given name, or an error that lists the choices.

@@ -14,7 +14,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 )
 
-// A conformanceFile is a file in testdata/conformance.
+// A conformanceFile is a file of the cases that package paramresolver tests with, too.
 type conformanceFile struct {
 	Context any // the default for its cases
 	Cases   []conformanceCase
@@ -34,7 +34,7 @@ type conformanceCase struct {
 }
 
 func TestConformance(t *testing.T) {
-	const directory = "testdata/conformance"
+	const directory = "../paramresolver/testdata/conformance"
 
 	entries, err := os.ReadDir(directory)
 	noError(t, err)

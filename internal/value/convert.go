@@ -7,10 +7,11 @@ import (
 	"encoding/json"
 	"fmt"
 	"math"
+	"time"
 )
 
 // From converts the result of decoding JSON or YAML into an any. Scalars that JSON lacks, such as
-// timestamps and infinities, become strings.
+// timestamps and infinities, become strings. It panics if v contains any other type.
 func From(v any) Value {
 	switch v := v.(type) {
 	case nil:
@@ -47,6 +48,11 @@ func From(v any) Value {
 		}
 
 		return array
+
+	case time.Time, []byte:
+
+	default:
+		panic(fmt.Sprintf("value: unsupported type %T", v))
 	}
 
 	return String(fmt.Sprint(v))

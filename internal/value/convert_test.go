@@ -48,3 +48,13 @@ func TestFormatIntLiteral(t *testing.T) {
 		t.Errorf("Format() = %q, want %q", got, want)
 	}
 }
+
+func TestFromRejectsOtherTypes(t *testing.T) {
+	defer func() {
+		if recover() == nil {
+			t.Error("From did not panic")
+		}
+	}()
+
+	value.From(map[string]any{"a": []map[string]any{}})
+}

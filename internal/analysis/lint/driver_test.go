@@ -5,7 +5,9 @@ package lint_test
 
 import (
 	"io/fs"
+	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/lint"
@@ -56,10 +58,21 @@ func load(t failer, options value.Map, inputs map[string]string) *workspace.Work
 	return ws
 }
 
+func optionsOf(c *fixture.Case) lint.Options {
+	return lint.Options{Environments: []string{c.Option("environment")}}
+}
+
+// relevantTo limits the findings about the example of a rule to that rule, so that adding a rule
+// changes no other example.
+func relevantTo(c *fixture.Case, findings diag.Diagnostics) diag.Diagnostics {
+	id, isExample := strings.CutPrefix(strings.TrimSuffix(filepath.ToSlash(c.Path), ".txtar"), "testdata/rules/")
+	return slices.DeleteFunc(findings, func(d *diag.Diagnostic) bool { return isExample && d.Rule != id })
+}
+
 func TestFixtures(t *testing.T) {
 	fixture.Run(t, allFixtures, func(t *testing.T, c *fixture.Case) {
-		report, err := lint.Run(load(t, c.Options, c.Inputs), c.Option("environment"))
-		findings := report.Findings
+		report, err := lint.Check(load(t, c.Options, c.Inputs), optionsOf(c))
+		findings := relevantTo(c, report.Findings)
 
 		c.Check(t, "findings", fixture.Lines(findings...))
 		c.Check(t, "error", fixture.Lines(err))
@@ -76,10 +89,10 @@ func TestFixtures(t *testing.T) {
 func TestMistakesOfRenderingAreReported(t *testing.T) {
 	fixture.Run(t, "../render/testdata/applications/*.txtar", func(t *testing.T, c *fixture.Case) {
 		ws := load(t, c.Options, c.Inputs)
-		report, _ := lint.Run(ws, c.Option("environment"))
+		report, _ := lint.Check(ws, optionsOf(c))
 		findings := report.Findings
 
-		for _, mistake := range render.Application(ws, render.Options{Environment: c.Option("environment")}).Mistakes {
+		for _, mistake := range lint.Render(ws, render.Options{Environment: c.Option("environment")}).Errors {
 			// The root cause of a failing recipe is reported in the pack instead.
 			reported := slices.ContainsFunc(findings.Errors(), func(d *diag.Diagnostic) bool {
 				return d.Range == mistake.Range || d.Path != nil && d.Path.String() == mistake.Path.String()
@@ -106,7 +119,7 @@ func FuzzRun(f *testing.F) {
 			return
 		}
 
-		report, err := lint.Run(ws, "")
+		report, err := lint.Check(ws, lint.Options{})
 		findings := report.Findings
 		if err != nil && err.Cause != nil {
 			t.Errorf("no rule claims: %s", err)

@@ -1,12 +1,6 @@
 // Copyright (c) The paramresolver Authors
 // SPDX-License-Identifier: MPL-2.0
 
-// Package lint finds mistakes in the recipe packs, environments, applications and resource types of
-// a workspace.
-//
-// Each [Rule] is a value in one of the files rule_*.go, which registers it. Its fixture is
-// testdata/rules/ID.txtar. Rules are independent of one another: [Run] alone decides which findings
-// are superseded, suppressed or duplicates.
 package lint
 
 import (
@@ -37,12 +31,12 @@ type Rule struct {
 	// that has one of them as its cause.
 	Causes []error
 
-	// Supersedes lists the IDs of the rules whose findings about the same expression merely follow
-	// from a finding of this rule. An error supersedes every warning without listing it.
+	// Supersedes lists the IDs of the rules whose findings about the same expression merely restate
+	// a warning of this rule. An error that is not suppressed hides every warning without listing it.
 	Supersedes []string
 
 	// Symptom marks a rule that sees only the effect of a mistake. Its finding is dropped if
-	// another rule reports an error about the same parameter.
+	// another rule reports an error about the same parameter or resource.
 	Symptom bool
 
 	// PerType marks a rule whose finding is dropped if the recipes of several types share the
@@ -53,6 +47,25 @@ type Rule struct {
 // claims reports whether the cause of d is one of the rule's causes.
 func (r *Rule) claims(d *diag.Diagnostic) bool {
 	return slices.ContainsFunc(r.Causes, func(cause error) bool { return errors.Is(d, cause) })
+}
+
+// label returns a copy of d with the ID and the severity of the rule.
+func (r *Rule) label(d *diag.Diagnostic) *diag.Diagnostic {
+	labeled := d.Clone()
+	labeled.Rule, labeled.Severity = r.ID, r.Severity
+
+	return labeled
+}
+
+// ruleFor returns the rule that claims d, or nil.
+func ruleFor(d *diag.Diagnostic) *Rule {
+	for _, rule := range registry {
+		if rule.claims(d) {
+			return rule
+		}
+	}
+
+	return nil
 }
 
 var registry = map[string]*Rule{}
@@ -91,11 +104,10 @@ func (p *Pass) reportf(at site, format string, args ...any) *diag.Diagnostic {
 
 // report reports a copy of a diagnostic as a finding at a site, and returns the copy.
 func (p *Pass) report(at site, d *diag.Diagnostic) *diag.Diagnostic {
-	d = d.Clone()
-	d.Rule, d.Severity = p.rule.ID, p.rule.Severity
+	d = p.rule.label(d)
 	d.Range, d.Key, d.ResourceType, d.Path = at.rng, at.key, at.resourceType, at.path
 
-	p.findings = append(p.findings, finding{Diagnostic: d, rule: p.rule, site: at})
+	p.findings = append(p.findings, finding{Diagnostic: d, rule: p.rule, site: at, isSymptom: p.rule.Symptom})
 
 	return d
 }

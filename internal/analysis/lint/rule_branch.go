@@ -6,6 +6,7 @@ package lint
 import (
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/matrix"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
@@ -137,15 +138,22 @@ func fallingThrough(e *expression, v *matrix.Variable, last paramresolver.Node) 
 // mentions reports whether a branch is a string that has member as a word, or as the start of a
 // version: "8.0.21" mentions 8.0, but "18.0.1" does not.
 func mentions(branch paramresolver.Node, member value.Value) bool {
-	text, isString := paramresolver.LiteralValue(branch).(value.String)
-	if !isString {
-		return false
+	text, _ := paramresolver.LiteralValue(branch).(value.String)
+	parts := strings.Split(string(text), value.Display(member))
+
+	for i := 1; i < len(parts); i++ {
+		if !endsInWord.MatchString(parts[i-1]) && !startsWithWord.MatchString(parts[i]) {
+			return true
+		}
 	}
 
-	word, err := regexp.Compile(`(^|[^\w.])` + regexp.QuoteMeta(value.Display(member)) + `\b`)
-
-	return err == nil && word.MatchString(string(text))
+	return false
 }
+
+var (
+	endsInWord     = regexp.MustCompile(`[\w.]$`)
+	startsWithWord = regexp.MustCompile(`^\w`)
+)
 
 func describeMember(v *matrix.Variable, member value.Value) string {
 	if paramresolver.LooseEqual(member, v.Schema.Default) {

@@ -59,8 +59,9 @@ func checkSharedNamespaces(pass *Pass) {
 
 		key := claim{e.Entrypoint, namespace}
 		if owner := owners[key]; owner != nil && owner.Name != e.Name {
-			pass.reportf(atKey(n), "The environment %s has this namespace already, and Radius allows only one "+
-				"environment per namespace. Choose a different namespace.", diag.Quote(owner.Name))
+			pass.reportf(atKey(e.Owner, n),
+				"The environment %s has this namespace already, and Radius allows only one "+
+					"environment per namespace. Choose a different namespace.", diag.Quote(owner.Name))
 
 			continue
 		}

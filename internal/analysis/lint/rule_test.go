@@ -70,12 +70,12 @@ func TestDirectivesSuppressExamples(t *testing.T) {
 func lintCase(t *testing.T, c *fixture.Case) diag.Diagnostics {
 	t.Helper()
 
-	report, err := lint.Run(load(t, c.Options, c.Inputs), c.Option("environment"))
+	report, err := lint.Check(load(t, c.Options, c.Inputs), optionsOf(c))
 	if err != nil {
 		t.Fatal(err)
 	}
 
-	return report.Findings
+	return relevantTo(c, report.Findings)
 }
 
 func TestRulesAreWellFormed(t *testing.T) {
@@ -148,7 +148,7 @@ resource pack 'Radius.Core/recipePacks@1' = { name: 'pack', properties: { recipe
 func lintParameter(t failer, ws *workspace.Workspace) diag.Diagnostics {
 	t.Helper()
 
-	report, err := lint.Run(ws, "")
+	report, err := lint.Check(ws, lint.Options{})
 	findings := report.Findings
 	if err != nil {
 		t.Fatal(err)

@@ -4,9 +4,12 @@
 package lint
 
 import (
+	"cmp"
 	"sort"
 
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/render"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/workspace"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
@@ -18,8 +21,11 @@ type site struct {
 	resourceType string
 	path         *value.Path
 
+	owner    *workspace.Owner
+	scenario render.Scenario
+
 	// These are nil where they do not apply.
-	recipe     *recipe
+	recipe     *workspace.Recipe
 	template   *template
 	expression *expression
 
@@ -27,25 +33,38 @@ type site struct {
 }
 
 // atValue returns the site of a value outside any recipe.
-func atValue(n source.Node) site { return site{rng: n.Range, key: n.Key} }
+func atValue(owner *workspace.Owner, n source.Node) site {
+	return site{rng: n.Range, key: n.Key, owner: owner}
+}
 
 // atKey returns the site of the key of an element outside any recipe.
-func atKey(n source.Node) site { return site{rng: n.Key} }
+func atKey(owner *workspace.Owner, n source.Node) site { return site{rng: n.Key, owner: owner} }
 
-// siteOf returns the site that a diagnostic has already.
-func siteOf(d *diag.Diagnostic) site {
-	return site{rng: d.Range, key: d.Key, resourceType: d.ResourceType, path: d.Path}
+// siteOf returns the site that a problem has already.
+func siteOf(p render.Problem) site {
+	return site{
+		rng: p.Range, key: p.Key, resourceType: p.ResourceType, path: p.Path,
+		owner: p.Owner, scenario: p.Scenario, recipe: p.Recipe,
+	}
+}
+
+// ownerOf returns the owner of the findings about a recipe as one environment uses it.
+func ownerOf(r *workspace.Recipe) *workspace.Owner {
+	return cmp.Or(r.Environment.OwnerFor(r.Type), r.Owner)
 }
 
 // atValue returns the site of a value in the recipe. path names the parameter or output, and is nil
 // for a field.
 func (r *recipe) atValue(n source.Node, path *value.Path) site {
-	return site{rng: n.Range, key: n.Key, resourceType: r.Type, path: path, recipe: r}
+	return site{
+		rng: n.Range, key: n.Key, resourceType: r.Type, path: path,
+		owner: ownerOf(r.Recipe), scenario: r.scenario, recipe: r.Recipe,
+	}
 }
 
 // atKey is like [recipe.atValue] for the key of an element.
 func (r *recipe) atKey(n source.Node, path *value.Path) site {
-	return site{rng: n.Key, resourceType: r.Type, path: path, recipe: r}
+	return r.atValue(source.Node{Range: n.Key}, path)
 }
 
 // atType returns the site of the recipe as a whole.

@@ -25,7 +25,7 @@ import (
 func TestCommentsOnlyMoveFindings(t *testing.T) {
 	fixture.Run(t, allFixtures, func(t *testing.T, c *fixture.Case) {
 		run := func(t failer, inputs map[string]string) string {
-			report, err := lint.Run(load(t, c.Options, inputs), c.Option("environment"))
+			report, err := lint.Check(load(t, c.Options, inputs), optionsOf(c))
 			findings := report.Findings
 			return fixture.Lines(append(findings, err)...)
 		}

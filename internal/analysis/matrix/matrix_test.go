@@ -6,6 +6,7 @@ package matrix_test
 import (
 	"testing"
 
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/lint"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/matrix"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/workspace"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/fixture"
@@ -19,7 +20,7 @@ func TestTable(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		recipes, err := ws.Recipes(c.Option("environment"))
+		recipes, err := lint.Recipes(ws, c.Option("environment"))
 		if err != nil {
 			t.Fatal(err)
 		}

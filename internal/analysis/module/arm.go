@@ -59,15 +59,15 @@ func (t templateTypes) schemaOf(definition source.Node) *schema.Schema {
 
 	for _, link := range slices.Backward(t.followRefs(definition)) {
 		if name, ok := link.Get("type").AsString(); ok {
-			schema.SetKind(s, templateKinds[strings.ToLower(name)])
+			s.SetKind(templateKinds[strings.ToLower(name)])
 		}
 
 		s.Nullable = s.Nullable || link.Get("nullable").Value == value.Bool(true)
 
 		t.addProperties(s, link)
 		t.addItems(s, link)
-		schema.AddLimits(s, link.Get)
-		schema.SetAllowed(s, link.Get("allowedValues"))
+		s.AddLimits(link.Get)
+		s.SetAllowed(link.Get("allowedValues"))
 	}
 
 	s.Nullable = s.Nullable || s.Kind == value.KindAny
@@ -100,13 +100,13 @@ func (t templateTypes) addProperties(s *schema.Schema, definition source.Node) {
 			variants[tag] = t.schemaOf(variant)
 		}
 
-		schema.SetVariants(s, name, variants)
+		s.SetVariants(name, variants)
 
 		return
 	}
 
 	for name, property := range definition.Get("properties").Fields() {
-		schema.AddProperty(s, name, t.schemaOf(property))
+		s.AddProperty(name, t.schemaOf(property))
 	}
 
 	if additional := definition.Get("additionalProperties"); additional.IsObject() {

@@ -1,7 +1,6 @@
 // Copyright (c) The paramresolver Authors
 // SPDX-License-Identifier: MPL-2.0
 
-// Package module reads the interfaces of the Bicep and Terraform modules that recipes deploy.
 package module
 
 import (

@@ -231,8 +231,8 @@ func (p project) load(t *rapid.T, l layout) *workspace.Workspace {
 // render returns the module calls of a valid project, keyed by the addresses that they have without
 // modules.
 func (p project) render(t *rapid.T, l layout) value.Map {
-	result := render.Application(p.load(t, l), render.Options{Environment: "dev", ResourceGroup: "shop"})
-	if errs := result.Errors(); len(errs) > 0 {
+	result := lint.Render(p.load(t, l), render.Options{Environment: "dev", ResourceGroup: "shop"})
+	if errs := result.Failures(); len(errs) > 0 {
 		t.Fatalf("%s\n%s", p.application(l), fixture.Lines(errs...))
 	}
 
@@ -283,12 +283,12 @@ func TestCheckReportsEveryMistakeOfRender(t *testing.T) {
 		ws := drawProject(t, true).load(t, drawLayout(t))
 		environment := rapid.SampledFrom([]string{"", "dev"}).Draw(t, "environment")
 
-		report, err := lint.Run(ws, environment)
+		report, err := lint.Check(ws, lint.Options{Environments: []string{environment}})
 		if err != nil {
 			t.Fatal(err)
 		}
 
-		for _, mistake := range render.Application(ws, render.Options{Environment: environment}).Mistakes {
+		for _, mistake := range lint.Render(ws, render.Options{Environment: environment}).Errors {
 			// The root cause of a failing recipe is reported at its parameter in the pack.
 			reported := slices.ContainsFunc(report.Findings.Errors(), func(d *diag.Diagnostic) bool {
 				return d.Range == mistake.Range || (d.Path != nil && d.Path.String() == mistake.Path.String())
@@ -309,7 +309,7 @@ func TestLayoutChangesNoResult(t *testing.T) {
 			t.Fatalf("the result differs (-plain +moved):\n%s\n%s", diff, p.application(l))
 		}
 
-		if report, _ := lint.Run(p.load(t, l)); report.Findings.HasErrors() {
+		if report, _ := lint.Check(p.load(t, l), lint.Options{}); report.Findings.HasErrors() {
 			t.Fatalf("a valid project has errors:\n%s", fixture.Lines(report.Findings...))
 		}
 	})

@@ -4,6 +4,8 @@
 package render
 
 import (
+	"cmp"
+
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/matrix"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/workspace"
@@ -43,10 +45,10 @@ func (d *deployment) moduleCall(r *resource) value.Value {
 		"condition":  condition,
 		"loop":       loop,
 		"pack":       value.String(recipe.Pack.Name),
-		"name":       r.Body().Get("name").Value,
+		"name":       cmp.Or[value.Value](r.Body().Get("name").Value, value.Null{}),
 		"type":       value.String(r.typeName()),
-		"kind":       recipe.Definition.Get("kind").Value,
-		"source":     recipe.Definition.Get("source").Value,
+		"kind":       cmp.Or[value.Value](recipe.Definition.Get("kind").Value, value.Null{}),
+		"source":     cmp.Or[value.Value](recipe.Definition.Get("source").Value, value.Null{}),
 		"parameters": resolved,
 		"unresolved": names,
 		"reasons":    reasons,
@@ -77,7 +79,13 @@ func (d *deployment) resolve(r *resource, parameters value.Value, written source
 
 			for _, err := range errs {
 				err.Cause, err.ResourceType, err.Range = ErrRecipeFails, r.typeName(), r.Range()
-				d.addMistakes(err)
+
+				problem := workspace.Problem{Diagnostic: err, Owner: r.owner, Blocking: true}
+				if name := path.Root(); written.Get(name).Key == r.recipe.Parameters.Get(name).Key {
+					problem.Recipe = r.recipe
+				}
+
+				d.problems = append(d.problems, problem)
 			}
 
 			return showResult(e, result)

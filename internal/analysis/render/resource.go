@@ -20,6 +20,8 @@ import (
 type resource struct {
 	*eval.Instance
 
+	owner *workspace.Owner
+
 	class        class
 	intendedType string // set if the type is misspelled
 
@@ -33,9 +35,8 @@ type resource struct {
 	id, reference value.Value
 
 	// These are set if the resource needs a recipe. See [deployment.findRecipe].
-	target    target
-	recipe    *workspace.Recipe
-	recipeErr *diag.Diagnostic
+	target target
+	recipe *workspace.Recipe
 }
 
 // evaluate returns the resource for an instance. In a cycle of references, it returns a resource
@@ -45,12 +46,14 @@ func (d *deployment) evaluate(instance *eval.Instance) *resource {
 		return r
 	}
 
-	r := &resource{Instance: instance}
+	r := &resource{Instance: instance, owner: workspace.NewOwner(d.entrypoint.Owner)}
+	d.used.Add(r.owner)
 	d.byInstance[instance] = r
 
 	r.class, r.intendedType = classify(d.ws, r.typeName())
 	if r.class == managed {
 		r.manifest = d.ws.Types.Find(r.typeName(), r.Range().File)
+		d.used.Add(d.ws.TypeOwners(r.manifest)...)
 	}
 
 	if r.class == foreign || r.Err() != nil {

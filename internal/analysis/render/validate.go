@@ -19,36 +19,24 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
-// validate records the problems of a resource, and reports whether Radius accepts it.
-func (d *deployment) validate(r *resource) bool {
-	diags := slices.Concat(r.validateType(), r.validateBody(), d.validateIDs(r), d.validateUnique(r))
-
-	for _, diagnostic := range diags {
-		if diagnostic.Severity == diag.Warning {
-			d.addWarning(diagnostic)
-		} else {
-			d.addMistakes(diagnostic)
-		}
+// validate records the problems of a resource.
+func (d *deployment) validate(r *resource) {
+	if tie := d.ws.Types.Tie(r.typeName(), r.Range().File); tie != nil {
+		d.block(r.owner, tie)
 	}
 
-	return !diags.HasErrors()
+	d.report(r.owner, slices.Concat(r.validateType(), r.validateBody(), d.validateIDs(r), d.validateUnique(r))...)
 }
 
 func (r *resource) validateType() diag.Diagnostics {
-	if r.manifest == nil {
+	if r.manifest == nil || r.schema != nil {
 		return nil
 	}
 
-	diags := slices.Clone(r.manifest.Errors)
+	versions := slices.Sorted(maps.Keys(r.manifest.Versions))
 
-	if r.schema == nil {
-		versions := slices.Sorted(maps.Keys(r.manifest.Versions))
-		diags = append(diags, r.typeErrorf(ErrInvalidResource, "The type has no API version %s. "+
-			"Available versions: %s.",
-			diag.Quote(r.Resource.Type.Version), diag.QuotedList(versions, "and")))
-	}
-
-	return diags
+	return diag.Diagnostics{r.typeErrorf(ErrInvalidResource, "The type has no API version %s. Available versions: %s.",
+		diag.Quote(r.Resource.Type.Version), diag.QuotedList(versions, "and"))}
 }
 
 func (r *resource) validateBody() diag.Diagnostics {
@@ -60,11 +48,6 @@ func (r *resource) validateBody() diag.Diagnostics {
 		if dependsOnValues && value.IsDeferred(r.Condition) {
 			err = err.Clone()
 			err.Cause = eval.ErrSkipped
-		}
-
-		if errors.Is(err, eval.ErrSkipped) {
-			err = err.Clone()
-			err.Severity = diag.Warning
 		}
 
 		diags = append(diags, err)

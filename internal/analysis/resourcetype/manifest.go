@@ -53,18 +53,7 @@ func Parse(file *source.File) *Manifest {
 		types = p.parseManifest(documents)
 	}
 
-	diags := p.diags.SortedUnique()
-
-	errorsByType := map[string]diag.Diagnostics{}
-	for _, d := range diags.Errors() {
-		errorsByType[d.ResourceType] = append(errorsByType[d.ResourceType], d)
-	}
-
-	for _, t := range types {
-		t.Errors = slices.Concat(errorsByType[""], errorsByType[t.Name])
-	}
-
-	return &Manifest{Types: types, Diagnostics: diags}
+	return &Manifest{Types: types, Diagnostics: p.diags.SortedUnique()}
 }
 
 type manifestParser struct {

@@ -4,6 +4,7 @@
 package resourcetype
 
 import (
+	"cmp"
 	"maps"
 	"path"
 	"reflect"
@@ -52,9 +53,7 @@ func NewRegistry(manifests []*Manifest, fallbacks ...*Manifest) (Registry, diag.
 	for _, manifest := range fallbacks {
 		for _, t := range manifest.Types {
 			if !r.Has(t.Name) {
-				silent := *t
-				silent.Errors = nil
-				register(&r, &silent)
+				register(&r, t)
 			}
 		}
 	}
@@ -78,30 +77,46 @@ func register(r *Registry, t *Type) {
 func (r Registry) Has(name string) bool { return len(r.byName[strings.ToLower(name)]) > 0 }
 
 // Find returns the type with the given name, ignoring case, or nil. Of several definitions, it
-// returns the one that is nearest to the file named fromFile. If different ones are equally near,
-// the result accepts any properties, and has an error with the cause [ErrDuplicate].
+// returns the one that is nearest to the file named fromFile. If there is a [Registry.Tie], the
+// result accepts any properties.
 func (r Registry) Find(name, fromFile string) *Type {
+	first, rival := r.nearest(name, fromFile)
+	if rival == nil {
+		return first
+	}
+
+	return &Type{
+		Name:   first.Name,
+		Range:  first.Range,
+		Manual: first.Manual || rival.Manual,
+		Schema: new(manifestParser).withCommon(&schema.Schema{}),
+	}
+}
+
+// Tie returns an error with the cause [ErrDuplicate] if different definitions of a type are equally
+// near to a file, and otherwise nil.
+func (r Registry) Tie(name, fromFile string) *diag.Diagnostic {
+	if first, rival := r.nearest(name, fromFile); rival != nil {
+		return duplicateError(first, rival)
+	}
+
+	return nil
+}
+
+// nearest returns the nearest definition of a type, and a different one that is equally near.
+// Either may be nil.
+func (r Registry) nearest(name, fromFile string) (first, rival *Type) {
 	definitions := r.byName[strings.ToLower(name)]
-	if len(definitions) == 0 {
-		return nil
+	if len(definitions) < 2 {
+		return cmp.Or(definitions...), nil
 	}
 
 	nearest := source.Nearest(fromFile, definitions, func(t *Type) string { return t.Range.File })
-	first := nearest[0]
-
-	for _, other := range nearest[1:] {
-		if Conflict(first, other) {
-			return &Type{
-				Name:   first.Name,
-				Range:  first.Range,
-				Manual: first.Manual || other.Manual,
-				Schema: new(manifestParser).withCommon(&schema.Schema{}),
-				Errors: diag.Diagnostics{duplicateError(first, other)},
-			}
-		}
+	if i := slices.IndexFunc(nearest, func(t *Type) bool { return Conflict(nearest[0], t) }); i >= 0 {
+		return nearest[0], nearest[i]
 	}
 
-	return first
+	return nearest[0], nil
 }
 
 // Names returns the sorted names of all types. The caller must not modify the result.

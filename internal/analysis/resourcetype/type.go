@@ -1,8 +1,6 @@
 // Copyright (c) The paramresolver Authors
 // SPDX-License-Identifier: MPL-2.0
 
-// Package resourcetype reads the manifests of Radius resource types, and applies their schemas to
-// the properties of resources.
 package resourcetype
 
 import (
@@ -41,9 +39,6 @@ type Type struct {
 	// Versions maps each API version to its schema. It is empty if the definition could not be
 	// read; Schema then accepts any properties.
 	Versions map[string]*schema.Schema
-
-	// Errors lists the reasons for which Radius rejects the type or its manifest.
-	Errors diag.Diagnostics
 }
 
 // Version returns the schema of an API version, or nil if the type is known not to have that

@@ -25,18 +25,18 @@ func NewARM() *Schema {
 }
 
 // SetKind sets the kind of s. The only numbers are integers.
-func SetKind(s *Schema, kind value.Kind) {
+func (s *Schema) SetKind(kind value.Kind) {
 	s.Kind, s.Integer = kind, kind == value.KindNumber
 }
 
 // AddProperty declares a property, which is required unless its schema is nullable.
-func AddProperty(s *Schema, name string, property *Schema) {
+func (s *Schema) AddProperty(name string, property *Schema) {
 	s.Properties[name] = property
 	s.Required = append(s.Required, name)
 }
 
 // AddLimits sets the limits that lookup finds by name, and keeps the others.
-func AddLimits(s *Schema, lookup func(name string) source.Node) {
+func (s *Schema) AddLimits(lookup func(name string) source.Node) {
 	update := func(interval *Interval, minName, maxName string) {
 		interval.Min = cmp.Or(lookup(minName).Value, interval.Min)
 		interval.Max = cmp.Or(lookup(maxName).Value, interval.Max)
@@ -49,7 +49,7 @@ func AddLimits(s *Schema, lookup func(name string) source.Node) {
 
 // SetAllowed restricts s to the values in list, if there are any. For an array they constrain the
 // elements, unless they are arrays themselves.
-func SetAllowed(s *Schema, list source.Node) {
+func (s *Schema) SetAllowed(list source.Node) {
 	var allowed value.List
 	for _, item := range list.Items() {
 		allowed = append(allowed, item.Value)
@@ -68,12 +68,12 @@ func SetAllowed(s *Schema, list source.Node) {
 }
 
 // SetVariants makes s a tagged union. An object that selects no variant violates s itself.
-func SetVariants(s *Schema, discriminator string, variants map[string]*Schema) {
+func (s *Schema) SetVariants(discriminator string, variants map[string]*Schema) {
 	tag := &Schema{Kind: value.KindString}
 	for _, name := range slices.Sorted(maps.Keys(variants)) {
 		tag.Enum = append(tag.Enum, value.String(name))
 	}
 
 	s.Discriminator, s.Variants = discriminator, variants
-	AddProperty(s, discriminator, tag)
+	s.AddProperty(discriminator, tag)
 }

@@ -1,8 +1,6 @@
 // Copyright (c) The paramresolver Authors
 // SPDX-License-Identifier: MPL-2.0
 
-// Package schema validates values, which may be known only in part, against the schemas of
-// resource types and of Bicep parameters.
 package schema
 
 import (

@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/lint"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/workspace"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
@@ -38,7 +39,7 @@ func mergedParameters(c *fixture.Case) (value.Value, *diag.Diagnostic) {
 		return nil, err
 	}
 
-	recipes, err := ws.Recipes(c.Option("environment"))
+	recipes, err := lint.Recipes(ws, c.Option("environment"))
 	if err != nil {
 		return nil, err
 	}

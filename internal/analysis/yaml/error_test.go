@@ -39,3 +39,15 @@ func TestParseAcceptsLargeFile(t *testing.T) {
 		t.Errorf("diagnostics = %v, want 20001 items", diags)
 	}
 }
+
+// The library decodes tagged scalars into types that value.From must know.
+func TestParseTaggedScalars(t *testing.T) {
+	for _, tag := range []string{"", "!x", "!!binary", "!!timestamp", "!!int", "!!float", "!!bool", "!!null", "!!set"} {
+		for _, scalar := range []string{"", "a", "YQ==", "2026-01-01", "-1", "1", ".inf", ".nan", "<<"} {
+			documents, diags := yaml.Parse(source.NewFile("", "a: "+tag+" "+scalar))
+			if len(diags) == 0 && !documents[0].Get("a").Exists() {
+				t.Errorf("%s %s has neither a value nor an error", tag, scalar)
+			}
+		}
+	}
+}

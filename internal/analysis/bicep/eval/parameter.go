@@ -144,7 +144,9 @@ func (e *Evaluator) accept(param *syntax.Param, declared *schema.Schema, passed 
 	}
 
 	subject := "It"
-	if path := violations[i].Path; path != nil {
+	if path := violations[i].Path; path != nil && declared.Sensitive {
+		subject, violations[i].Misspelling = "A part of it", "" // its keys may be secret too
+	} else if path != nil {
 		subject = value.PathOf(param.Symbol()).Join(path).String()
 	}
 

@@ -67,8 +67,8 @@ func (b *schemaBuilder) add(e *Evaluator, member syntax.TypeMember) {
 
 	b.Sensitive = b.Sensitive || member.Decorators.Find("secure") != nil
 	b.Closed = b.Closed || member.Decorators.Find("sealed") != nil && len(b.Properties) > 0
-	schema.SetAllowed(b.Schema, argument("allowed"))
-	schema.AddLimits(b.Schema, argument)
+	b.SetAllowed(argument("allowed"))
+	b.AddLimits(argument)
 
 	if discriminator, ok := argument("discriminator").AsString(); ok && b.union != nil {
 		b.addVariants(discriminator)
@@ -76,12 +76,20 @@ func (b *schemaBuilder) add(e *Evaluator, member syntax.TypeMember) {
 }
 
 func (b *schemaBuilder) addType(e *Evaluator, expr syntax.Type) {
+	e.budget.depth++
+	defer func() { e.budget.depth-- }()
+
+	// The evaluation of any value reports the exceeded budget.
+	if expr != nil && e.budget.spend(expr, stepCost) != nil {
+		expr = nil
+	}
+
 	switch expr := expr.(type) {
 	case *syntax.NamedType:
 		b.addNamed(e, expr.Name)
 
 	case *syntax.LiteralType:
-		schema.SetKind(b.Schema, expr.Value.Kind())
+		b.SetKind(expr.Value.Kind())
 		b.Enum, b.Nullable = value.List{expr.Value}, value.IsNull(expr.Value)
 
 	case *syntax.NullableType:
@@ -109,14 +117,17 @@ func (b *schemaBuilder) addType(e *Evaluator, expr syntax.Type) {
 			if property.Key == nil {
 				b.Additional = b.part(e, property, b.fallback.Additional)
 			} else if name, ok := property.Key.Constant(); ok {
-				schema.AddProperty(b.Schema, name, b.part(e, property, b.fallback.Properties[name]))
+				b.AddProperty(name, b.part(e, property, b.fallback.Properties[name]))
 			}
 		}
 
 	default:
-		*b.Schema = *b.fallback
+		b.useFallback()
 	}
 }
+
+// useFallback replaces what has been built with the fallback, for a type that is not known.
+func (b *schemaBuilder) useFallback() { *b.Schema = *b.fallback }
 
 // part returns the schema of a part of the type. A sensitive part makes the whole sensitive.
 func (b *schemaBuilder) part(e *Evaluator, member syntax.TypeMember, fallback *schema.Schema) *schema.Schema {
@@ -137,9 +148,9 @@ func (b *schemaBuilder) addNamed(e *Evaluator, name string) {
 		b.aliases[alias] = true
 		b.add(e, syntax.TypeMember{Decorators: alias.Decorators, Type: alias.Type})
 	case primitiveKinds[name] != value.KindAny:
-		schema.SetKind(b.Schema, primitiveKinds[name])
+		b.SetKind(primitiveKinds[name])
 	default:
-		*b.Schema = *b.fallback
+		b.useFallback()
 	}
 }
 
@@ -157,16 +168,17 @@ func (b *schemaBuilder) addUnion(e *Evaluator, union *syntax.UnionType) {
 	differs := func(s *schema.Schema) bool { return s.Kind != b.union[0].Kind }
 	if len(b.union) == 0 || b.union[0].Kind == value.KindAny || slices.ContainsFunc(b.union, differs) {
 		own := *b.Schema
-		*b.Schema, b.union = *b.fallback, nil
+		b.useFallback()
+		b.union = nil
 		b.Nullable, b.Sensitive = b.Nullable || own.Nullable, own.Sensitive
 
 		return
 	}
 
-	schema.SetKind(b.Schema, b.union[0].Kind)
+	b.SetKind(b.union[0].Kind)
 
 	for _, s := range b.union {
-		if s.Enum == nil {
+		if s.Enum == nil || e.budget.spend(union, len(s.Enum)*len(b.Enum)) != nil {
 			b.Enum = nil
 			return
 		}
@@ -188,5 +200,5 @@ func (b *schemaBuilder) addVariants(discriminator string) {
 		variants[value.Format(tag.Enum[0])] = variant
 	}
 
-	schema.SetVariants(b.Schema, discriminator, variants)
+	b.SetVariants(discriminator, variants)
 }
