@@ -59,6 +59,9 @@ type Diagnostic struct {
 	// Excerpt is the source code to show with the message.
 	Excerpt Excerpt
 
+	// Sensitive reports whether the line at Range may contain a secret, and so must not be shown.
+	Sensitive bool
+
 	// Message states the problem and the fix, in full sentences. It never contains a value from a
 	// recipe context. It is output only: no code may test or rewrite it.
 	Message string

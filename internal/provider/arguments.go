@@ -41,3 +41,12 @@ func checkKeys(at *value.Path, v value.Value, keys []string) *diag.Diagnostic {
 
 	return checkObject(at, v, advice)
 }
+
+// checkOptionalString returns an error unless v is a string or null, or may turn out to be one.
+func checkOptionalString(at *value.Path, v value.Value) *diag.Diagnostic {
+	if kind := v.Kind(); kind != value.KindNull && kind != value.KindString && kind != value.KindAny {
+		return pathErrorf(at, "%s must be a string, not %s.", at, diag.KindName(kind))
+	}
+
+	return nil
+}

@@ -30,7 +30,8 @@ func (d *contextDataSource) Schema(_ context.Context, _ datasource.SchemaRequest
 			Optional: true,
 			MarkdownDescription: "The properties that the developer sets on the resource, " +
 				"such as `{ size = \"S\" }`. If `resource_types` is set, the provider applies its defaults and " +
-				"validates the properties as Radius does, except for `format` and `multipleOf`.",
+				"validates the properties as Radius does, except for `format` and `multipleOf`. " +
+				"A property that is `null` counts as omitted.",
 		},
 		"connections": schema.DynamicAttribute{
 			Optional: true,
@@ -42,6 +43,12 @@ func (d *contextDataSource) Schema(_ context.Context, _ datasource.SchemaRequest
 			Optional: true,
 			MarkdownDescription: "The manifests of the resource types, as a map of file names to contents. " +
 				"Files that are not manifests are ignored.",
+		},
+		"api_version": schema.StringAttribute{
+			Optional: true,
+			MarkdownDescription: "The API version of the resource, which selects its schema in `resource_types`. " +
+				"Defaults to the `defaultApiVersion` of the type, or else to its latest version. " +
+				"Connected resources always use that default.",
 		},
 		"context": schema.DynamicAttribute{
 			Computed:  true,

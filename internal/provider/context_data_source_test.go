@@ -114,3 +114,36 @@ func TestContextDataSourceListsOnlyPresentSecrets(t *testing.T) {
 	checkEqual(t, listed(object{}), tuple{})
 	checkEqual(t, listed(object{"password": nil}), tuple{"context.resource.properties.password"})
 }
+
+func TestAccContextAPIVersion(t *testing.T) {
+	const config = `
+locals {
+  version = %q
+  types   = "${local.manifest}      '2025-01-01': { schema: { properties: { size: { default: XL } } } }"
+}
+
+data "paramresolver_context" "db" {
+  resource_id    = local.database_id
+  environment_id = local.environment_id
+  resource_types = local.types
+  api_version    = local.version
+}
+
+output "result" {
+  sensitive = true
+  value = join(" ", [
+    data.paramresolver_context.db.context.resource.properties.size,
+    provider::paramresolver::context({
+      resource_id    = local.database_id
+      environment_id = local.environment_id
+      resource_types = local.types
+      api_version    = local.version
+    }).resource.properties.size,
+  ])
+}`
+
+	runSteps(t, providerFunctions,
+		errorStep(fmt.Sprintf(config, "2024-01-01"), `has no API version "2024-01-01"`),
+		outputStep(fmt.Sprintf(config, "2025-01-01"), knownvalue.StringExact("XL XL")),
+	)
+}

@@ -45,6 +45,9 @@ func TestRenderFunction(t *testing.T) { runFixtures(t, "render") }
 
 // render returns what resolve makes of the recipe with a context that is built by hand.
 func TestRenderFunctionMatchesResolve(t *testing.T) {
+	// Radius normalizes the case of the IDs that it assigns.
+	const group = "/planes/radius/local/resourcegroups/shop/providers/"
+
 	const dev = group + "Radius.Core/environments/dev"
 
 	files := filesOf(fixture.Load(t, "testdata/connected-resources.txtar")[0])
@@ -70,7 +73,7 @@ func TestRenderFunctionMatchesResolve(t *testing.T) {
 		t.Run(symbol, func(t *testing.T) {
 			maps.Copy(arguments, object{
 				"environment_id":       dev,
-				"application_id":       applicationID,
+				"application_id":       group + "Radius.Core/applications/shop",
 				"azure_scope":          "/subscriptions/sub/resourceGroups/shop",
 				"kubernetes_namespace": "shop-dev",
 				"resource_types":       files["types.yaml"],

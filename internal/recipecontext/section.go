@@ -213,3 +213,7 @@ func IsWithin(path, ancestor string) bool {
 	rest, ok := strings.CutPrefix(path, ancestor)
 	return ok && (rest == "" || rest[0] == '.')
 }
+
+// ExampleHash stands for a resourceNameHash. No user chooses the hash, so a module must accept any.
+// Like most hashes it starts with a digit, which many naming rules forbid.
+const ExampleHash = value.String("1a2b3c4d5e6f7089")

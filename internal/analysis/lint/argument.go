@@ -12,6 +12,7 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/matrix"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/schema"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/recipecontext"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
@@ -120,8 +121,31 @@ func (arg *argument) resultsOf(root paramresolver.Node) iter.Seq2[string, value.
 					return
 				}
 			}
+
+			if label, result := arg.defaultResult(root, branch, space); result != nil && !yield(label, result) {
+				return
+			}
 		}
 	}
+}
+
+// defaultResult returns the default of the property that a branch reads, and its label. It returns
+// nil unless a resource that omits the property can select the branch.
+func (arg *argument) defaultResult(root, branch paramresolver.Node, space *matrix.Space) (string, value.Value) {
+	p := matrix.LookupProperty(arg.schema, branch)
+	if p == nil || p.Status != matrix.Readable || p.Parent.DefaultOf(p.Keys[p.Depth]) == nil {
+		return "", nil
+	}
+
+	result := p.Schema.ApplyDefaults(p.Schema.Default, schema.NullIsValue)
+
+	for _, a := range space.Assignments {
+		if slices.Equal(a.WithValue(p.Path, result).Select(root), []paramresolver.Node{branch}) {
+			return "the default of " + p.Name(), result
+		}
+	}
+
+	return "", nil
 }
 
 // yieldCombinations yields the values that result from all expressions together.
@@ -178,10 +202,6 @@ func (arg *argument) result(a *matrix.Assignment, branch paramresolver.Node) val
 	}
 }
 
-// exampleHash stands for a resourceNameHash. No user chooses the hash, so a module must accept any.
-// Like most hashes it starts with a digit, which many naming rules forbid.
-const exampleHash = value.String("1a2b3c4d5e6f7089")
-
 // anyResult returns what is known about the value of n without an assignment.
 func (arg *argument) anyResult(n paramresolver.Node) value.Value {
 	switch read, isPath := n.(*paramresolver.Path); {
@@ -190,7 +210,7 @@ func (arg *argument) anyResult(n paramresolver.Node) value.Value {
 	case read.Property != "":
 		return deferredResult(matrix.SchemaOf(arg.schema, n).Kind)
 	case strings.HasSuffix(read.Text, ".resourceNameHash"):
-		return exampleHash
+		return recipecontext.ExampleHash
 	default:
 		return deferredResult(value.KindString)
 	}

@@ -85,8 +85,8 @@ var (
 	}
 
 	minimalResource = value.Map{
-		"environment":  value.String("e"),
-		"edition":      value.String("full"),
+		"environment": value.String("e"),
+		"note":        value.Null{}, "edition": value.String("full"),
 		"mixed":        value.String("x"),
 		"name":         value.String("n"),
 		"region":       value.String("us"),

@@ -107,7 +107,7 @@ func (p *Pass) report(at site, d *diag.Diagnostic) *diag.Diagnostic {
 	d = p.rule.label(d)
 	d.Range, d.Key, d.ResourceType, d.Path = at.rng, at.key, at.resourceType, at.path
 
-	p.findings = append(p.findings, finding{Diagnostic: d, rule: p.rule, site: at, isSymptom: p.rule.Symptom})
+	p.findings = append(p.findings, finding{Diagnostic: d, rule: p.rule, site: at})
 
 	return d
 }

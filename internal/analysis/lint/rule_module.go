@@ -4,11 +4,11 @@
 package lint
 
 import (
-	"iter"
 	"slices"
 	"strings"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/module"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/render"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/schema"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/workspace"
@@ -24,24 +24,33 @@ func init() {
 		&Rule{
 			ID:       "no-such-input",
 			Severity: diag.Error,
-			Doc: "A recipe sets a parameter that its module does not declare, so the deployment fails. " +
-				"This rule requires the module's files.",
-			Run: eachRecipeWithModule(checkInputNames),
+			Doc: "A recipe or a resource sets a parameter that its module does not declare, " +
+				"so the deployment fails. This rule requires the module's files.",
+			Run:    eachRecipeWithModule(checkInputNames),
+			Causes: []error{render.ErrNoSuchInput},
 		},
 		&Rule{
 			ID:       "invalid-input",
 			Severity: diag.Error,
 			Doc: "For some resource, a parameter violates a type, a limit, the allowed values or a `validation` " +
-				"block of its module, so the deployment fails. This check requires the module's files. " +
-				"In any Terraform recipe, the rule also reports an unescaped `${` or `%{` that Terraform rejects.",
-			Run: inSequence(eachRecipeWithModule(checkInputValues), eachRecipe(checkTerraformTemplates)),
+				"block of its module, or a required input is not set, so the deployment fails. " +
+				"This check requires the module's files. " +
+				"In any Terraform recipe, the rule also reports an unescaped `${` or `%{` that Terraform rejects, " +
+				"and an expression in the parameter `version` or `source`.",
+			Run: inSequence(
+				eachRecipeWithModule(checkInputValues),
+				eachRecipe(checkTerraformTemplates),
+				eachExpression(checkMetaArgument),
+			),
+			Causes: []error{render.ErrInvalidInput},
 		},
 		&Rule{
 			ID:       "input-case",
 			Severity: diag.Warning,
 			Doc: "For some resource, a parameter differs only in case from a value that its Bicep module allows. " +
 				"The deployment engine may reject the value. This rule requires the module's files.",
-			Run: eachRecipeWithModule(checkInputCase),
+			Run:    eachRecipeWithModule(checkInputCase),
+			Causes: []error{render.ErrInputCase},
 		},
 		&Rule{
 			ID:       "missing-input",
@@ -54,8 +63,9 @@ func init() {
 			ID:       "no-such-output",
 			Severity: diag.Error,
 			Doc: "A recipe maps an output that its module does not declare, so the property cannot be set. " +
+				"The rule also reports an output named `result` that Radius cannot read. " +
 				"This rule requires the module's files.",
-			Run: eachRecipeWithModule(checkModuleOutputs),
+			Run: inSequence(eachRecipeWithModule(checkModuleOutputs), eachRecipeWithModule(checkResult)),
 		},
 	)
 }
@@ -69,13 +79,8 @@ func eachRecipeWithModule(check func(*Pass, *recipe)) func(*Pass) {
 	})
 }
 
-// undeclaredInputs returns the names of the parameters that the module does not accept.
-func undeclaredInputs(r *recipe) []string {
-	return slices.DeleteFunc(r.Parameters.Keys(), r.Module.Accepts)
-}
-
 func checkInputNames(pass *Pass, r *recipe) {
-	for _, name := range undeclaredInputs(r) {
+	for _, name := range slices.DeleteFunc(r.Parameters.Keys(), r.Module.Accepts) {
 		pass.reportf(r.atKey(r.Parameters.Get(name), value.PathOf(name)),
 			"The module has no input %s.", diag.Quote(name)).
 			Suggest(name, r.Module.InputNames())
@@ -114,8 +119,8 @@ func reportViolations(pass *Pass, r *recipe, isRelevant func(schema.Violation) b
 
 				reported[key] = true
 
-				at := r.atParameter(name, violation.Path)
-				pass.reportf(at, "%s", violation.Describe(subjectWith(label))).Suggestion = violation.Suggestion
+				d := pass.reportf(r.atParameter(name, violation.Path), "%s", violation.Describe(subjectWith(label)))
+				d.Suggestion, d.Sensitive = violation.Suggestion, input.Sensitive
 			}
 		}
 	}
@@ -152,7 +157,7 @@ func checkTerraformTemplates(pass *Pass, r *recipe) {
 		}
 
 		for label, v := range possibleValues(r, name) {
-			if inner, opening := findFailingTemplate(v); opening != "" {
+			if inner, opening := module.FindFailingTemplate(v); opening != "" {
 				pass.reportf(r.atParameter(name, inner),
 					"%s contains %q, which Terraform rejects as an invalid template. Write %q to escape it.",
 					subjectWith(label), opening, opening[:1]+opening)
@@ -168,40 +173,14 @@ func checkTerraformTemplates(pass *Pass, r *recipe) {
 func mayHaveTemplate(r *recipe, name string) bool {
 	found := false
 
-	for _, text := range stringsIn(r.Parameters.Get(name).Value) {
-		found = found || strings.ContainsAny(text.Masked(), "$%")
+	for path, v := range value.Walk(r.Parameters.Get(name).Value) {
+		text, _ := value.TextOf(v)
+		found = found || strings.ContainsAny(text.Masked(), "$%") || path != nil && strings.ContainsAny(path.Key, "$%")
 	}
 
 	isBroken := func(t *template) bool { return t.isBroken() && t.path.Root() == name }
 
 	return found && !slices.ContainsFunc(r.templates, isBroken)
-}
-
-// findFailingTemplate returns the first [module.FailingTemplate] in v, and its path.
-func findFailingTemplate(v value.Value) (*value.Path, string) {
-	for path, text := range stringsIn(v) {
-		if opening := module.FailingTemplate(text); opening != "" {
-			return path, opening
-		}
-	}
-
-	return nil, ""
-}
-
-// stringsIn yields the keys and the known or partial strings in v.
-func stringsIn(v value.Value) iter.Seq2[*value.Path, value.Text] {
-	return func(yield func(*value.Path, value.Text) bool) {
-		for path, element := range value.Walk(v) {
-			hasKey := path != nil && !path.IsIndex
-			if hasKey && !yield(path, value.Text{Source: path.Key}) {
-				return
-			}
-
-			if text, ok := value.TextOf(element); ok && !yield(path, text) {
-				return
-			}
-		}
-	}
 }
 
 func checkRequiredInputs(pass *Pass, r *recipe) {
@@ -214,32 +193,20 @@ func checkRequiredInputs(pass *Pass, r *recipe) {
 			return
 		}
 
-		sources = append(sources, pass.ws.Overrides(r.Type)...)
+		sources = append(sources, pass.ws.Overrides(r.ResourceType)...)
 	}
 
-	isSet := map[*module.Input]bool{}
+	var names []string
 
 	for _, parameters := range sources {
 		if !value.IsKnown(parameters.Value) || value.IsOpen(parameters.Value) {
 			return
 		}
 
-		for _, name := range parameters.Keys() {
-			isSet[r.Module.Input(name)] = true
-		}
+		names = append(names, parameters.Keys()...)
 	}
 
-	var missing []string
-
-	undeclared := undeclaredInputs(r)
-	for _, name := range r.Module.InputNames() {
-		// A misspelled input is reported as no-such-input.
-		if input := r.Module.Inputs[name]; input.Required && !isSet[input] && diag.Closest(name, undeclared) == "" {
-			missing = append(missing, name)
-		}
-	}
-
-	if len(missing) > 0 {
+	if missing := r.Module.MissingInputs(names); len(missing) > 0 {
 		pass.reportf(r.atType(), "The module requires %s, which neither the pack nor the environment sets, "+
 			"so the deployment fails. "+
 			"Set every required input in the recipe's parameters.", diag.QuotedList(missing, "and"))
@@ -260,9 +227,31 @@ func checkModuleOutputs(pass *Pass, r *recipe) {
 	}
 
 	for path, output := range r.Outputs().Walk() {
-		if name, ok := output.AsString(); ok && !slices.Contains(r.Module.Outputs, name) {
+		if name, ok := output.AsString(); ok && !slices.Contains(r.Module.OutputNames(), name) {
 			pass.reportf(r.atValue(output, outputsPath.Join(path)), "The module has no output %s.", diag.Quote(name)).
-				Suggest(name, r.Module.Outputs)
+				Suggest(name, r.Module.OutputNames())
 		}
+	}
+}
+
+// checkResult anticipates PrepareRecipeResponse in pkg/recipes/types.go of Radius.
+func checkResult(pass *Pass, r *recipe) {
+	keys := slices.DeleteFunc(value.MapOf(r.Module.Outputs[module.ResultOutput].Shape).Keys(), func(key string) bool {
+		return slices.Contains([]string{"values", "secrets", "resources", "status"}, strings.ToLower(key))
+	})
+
+	if len(keys) > 0 && !r.MapsOutputs() {
+		pass.reportf(r.atType(), `Radius rejects %s in the module's output "result", which can have only "values", `+
+			`"secrets" and "resources". Change the output, or add "outputs" to the recipe.`,
+			diag.QuotedList(keys, "and"))
+	}
+}
+
+// checkMetaArgument relies on pkg/recipes/terraform/execute.go, where Radius downloads the module
+// before it resolves the parameters.
+func checkMetaArgument(pass *Pass, e *expression) {
+	if name := e.template.path.Root(); e.recipe.Kind == module.Terraform && (name == "version" || name == "source") {
+		pass.reportf(e.at(e.Root.Span()), "In Terraform, %q selects the module, which Radius downloads before it "+
+			"resolves expressions. Use a literal, or the name of one of the module's inputs.", name)
 	}
 }

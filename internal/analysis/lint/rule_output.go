@@ -9,6 +9,7 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/resourcetype"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/schema"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/workspace"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
@@ -35,8 +36,9 @@ func init() {
 		&Rule{
 			ID:       "property-without-output",
 			Severity: diag.Warning,
-			Doc:      "A recipe maps outputs, but none to a `readOnly` property, so that property stays empty.",
-			Run:      eachRecipe(checkUnmappedProperties),
+			Doc: "A recipe maps outputs, but none to a `readOnly` property, so that property stays empty. " +
+				"The rule also reports a sensitive output that is mapped to a property outside `secrets`.",
+			Run: inSequence(eachRecipe(checkUnmappedProperties), eachRecipe(checkSensitiveOutputs)),
 		},
 	)
 }
@@ -58,6 +60,8 @@ func checkOutputProperties(pass *Pass, r *recipe) {
 		case resourcetype.IsCommon(name):
 			pass.reportf(r.atKey(output, path),
 				"Radius reserves %q and discards this output. Set another property.", name)
+
+		case r.EffectOn(name) == workspace.Diverts && r.schema.Properties["secrets"] != nil: // it becomes a secret
 
 		case r.schema.Properties[name] == nil:
 			d := pass.reportf(r.atKey(output, path), "This output is lost, because the type has no property %s.",
@@ -121,6 +125,16 @@ func checkOverwrites(pass *Pass, r *recipe) {
 	}
 }
 
+func checkSensitiveOutputs(pass *Pass, r *recipe) {
+	for name, output := range r.Outputs().Fields() {
+		if r.schema != nil && r.schema.Properties[name] != nil && r.EffectOn(name) == workspace.Diverts {
+			pass.reportf(r.atKey(output, outputsPath.Child(name)), "This output is sensitive, so Radius treats it "+
+				`as a secret and does not set %s. Move the mapping into "secrets", or map another output.`,
+				diag.Quote(name))
+		}
+	}
+}
+
 func checkUnmappedProperties(pass *Pass, r *recipe) {
 	outputs := r.Outputs()
 
@@ -129,13 +143,13 @@ func checkUnmappedProperties(pass *Pass, r *recipe) {
 		return
 	}
 
-	reportUnmapped(pass, r, r.schema, nil, "secrets")
+	reportUnmapped(pass, r, r.current, nil, "secrets")
 
 	secrets := outputs.Get("secrets")
 	isMisspelled := !secrets.Exists() && diag.Closest("secrets", outputs.Keys()) != ""
 
 	// Radius sets the name of the secrets itself.
-	if s := r.schema.Properties["secrets"]; s != nil && !isMisspelled {
+	if s := r.current.Properties["secrets"]; s != nil && !isMisspelled {
 		reportUnmapped(pass, r, s, value.PathOf("secrets"), "name")
 	}
 }
@@ -150,7 +164,7 @@ func reportUnmapped(pass *Pass, r *recipe, s *schema.Schema, path *value.Path, e
 
 	for _, name := range s.Names() {
 		isReadOnly := s.ReadOnly || s.Properties[name].ReadOnly
-		if !isReadOnly || name == except || mapping.Get(name).Exists() {
+		if !isReadOnly || name == except || mapping.Get(name).Exists() || r.EffectOn(name) == workspace.Diverts {
 			continue
 		}
 

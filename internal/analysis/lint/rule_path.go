@@ -5,9 +5,11 @@ package lint
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/matrix"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/resourcetype"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/recipecontext"
@@ -149,9 +151,17 @@ func checkNeverSet(pass *Pass, e *expression) {
 	for _, path := range e.paths() {
 		secret, isSecret := strings.CutPrefix(path.Property, "secrets.")
 
-		if path.Connection != "" && isSecret && secret != "name" {
+		if path.Connection != "" && isSecret && secret != "name" && !anyHasWritableSecrets(pass.ws.Types) {
 			pass.reportf(e.at(path.Span()), "Radius hides the secrets of a connected resource, "+
 				"so this is always null. Only secrets.name can be read.")
 		}
 	}
+}
+
+// anyHasWritableSecrets reports whether a connection may be to a resource whose "secrets" is an
+// ordinary property.
+func anyHasWritableSecrets(types resourcetype.Registry) bool {
+	return slices.ContainsFunc(types.Names(), func(name string) bool {
+		return types.Find(name, "").HasWritableSecrets()
+	})
 }

@@ -28,8 +28,10 @@ func init() {
 		&Rule{
 			ID:       "unknown-type",
 			Severity: diag.Warning,
-			Doc:      "No manifest defines the type of a recipe or a resource, so its properties are not checked.",
-			Run:      checkTypesKnown,
+			Doc: "No manifest defines the type of a recipe or a resource, so its properties are not checked. " +
+				"The rule also reports an API version of `Radius.Core` that is newer than this provider.",
+			Run:    checkTypesKnown,
+			Causes: []error{workspace.ErrUnknownVersion},
 		},
 		&Rule{
 			ID:       "wrapped-recipe",
@@ -148,7 +150,7 @@ func checkUnusedProperties(pass *Pass) {
 		}
 
 		if _, ok := usageOfOverrides[r.Type]; !ok {
-			usageOfOverrides[r.Type] = usageOf(r, pass.ws.Overrides(r.Type)...)
+			usageOfOverrides[r.Type] = usageOf(r, pass.ws.Overrides(r.ResourceType)...)
 		}
 
 		pack, overrides := usageOf(r, r.PackParameters), usageOfOverrides[r.Type]
@@ -156,7 +158,7 @@ func checkUnusedProperties(pass *Pass) {
 			continue
 		}
 
-		for _, name := range r.schema.Names() {
+		for _, name := range r.current.Names() {
 			if !pack.names[name] && !overrides.names[name] && isInput(r, name) {
 				pass.reportf(r.atType(), "No parameter reads %s, "+
 					"so setting that property has no effect.", diag.Quote(name))

@@ -136,7 +136,7 @@ func loadParameter(t failer, resourceType, parameter string) (ws *workspace.Work
 	head := `param small string
 param two string
 param flag string
-resource pack 'Radius.Core/recipePacks@1' = { name: 'pack', properties: { recipes: {
+resource pack 'Radius.Core/recipePacks@2025-08-01-preview' = { name: 'pack', properties: { recipes: {
   '` + resourceType + `': { kind: 'bicep', source: 'registry.example.com/module:1', parameters: { p: $'''`
 
 	pack := head + parameter + "''' } }\n} } }"

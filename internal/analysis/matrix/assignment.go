@@ -202,6 +202,20 @@ func (a *Assignment) With(v *Variable, replacement value.Value) *Assignment {
 	return &changed
 }
 
+// WithValue returns a copy of a in which a path has the given value, and the variables below it
+// have the parts of that value.
+func (a *Assignment) WithValue(path *paramresolver.Path, v value.Value) *Assignment {
+	changed := a.With(&Variable{Path: path}, v)
+
+	for text := range a.samples {
+		if below, ok := strings.CutPrefix(text, path.Text+"."); ok {
+			changed.samples[text] = sample{value: value.Lookup(v, strings.Split(below, ".")...)}
+		}
+	}
+
+	return changed
+}
+
 // read is a [paramresolver.Reader].
 func (a *Assignment) read(path *paramresolver.Path) (value.Value, *diag.Diagnostic) {
 	assigned, isVariable := a.samples[path.Text]

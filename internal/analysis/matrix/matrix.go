@@ -28,7 +28,7 @@ func Table(recipes []*workspace.Recipe, types resourcetype.Registry) value.Value
 	for _, recipe := range recipes {
 		var s *schema.Schema
 		if t := types.Find(recipe.Type, recipe.Definition.Range.File); t != nil {
-			s = t.Schema
+			s = t.AnyVersion()
 		}
 
 		matrix[recipe.Type] = recipeMatrix(recipe, s)

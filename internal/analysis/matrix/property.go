@@ -64,7 +64,7 @@ func LookupProperty(root *schema.Schema, n paramresolver.Node) *Property {
 	}
 
 	p := &Property{Path: path, Keys: keys, Schema: &schema.Schema{}, root: root}
-	if keys[0] == "secrets" {
+	if secrets := root.Properties["secrets"]; keys[0] == "secrets" && secrets != nil && !secrets.IsWritable() {
 		p.Status = Output
 	}
 

@@ -34,13 +34,35 @@ func readARM(templates []source.Node) *Module {
 		for name, parameter := range template.Get("parameters").Fields() {
 			s := types.schemaOf(parameter)
 			optional := s.Nullable || parameter.Get("defaultValue").Exists()
-			m.addInput(name, &Input{Required: !optional, schema: s})
+			m.addInput(name, &Input{Required: !optional, Sensitive: types.isSecure(parameter), schema: s})
 		}
 
-		m.Outputs = append(m.Outputs, template.Get("outputs").Keys()...)
+		for name, definition := range template.Get("outputs").Fields() {
+			output := Output{Sensitive: types.isSecure(definition)}
+			if name == ResultOutput {
+				output.Shape = templateShape(definition.Get("value"))
+			}
+
+			m.Outputs[name] = output
+		}
 	}
 
 	return m
+}
+
+// templateShape returns the [Output.Shape] of a value in a template.
+func templateShape(n source.Node) value.Value {
+	isComputed := func(key string) bool { return key == "copy" || strings.HasPrefix(key, "[") }
+	if !n.IsObject() || slices.ContainsFunc(n.Keys(), isComputed) {
+		return &value.Deferred{}
+	}
+
+	shape := value.Map{}
+	for key, element := range n.Fields() {
+		shape[key] = templateShape(element)
+	}
+
+	return shape
 }
 
 // templateTypes translates the type definitions of an ARM template into schemas.
@@ -73,6 +95,14 @@ func (t templateTypes) schemaOf(definition source.Node) *schema.Schema {
 	s.Nullable = s.Nullable || s.Kind == value.KindAny
 
 	return s
+}
+
+// isSecure reports whether a definition has the type secureString or secureObject.
+func (t templateTypes) isSecure(definition source.Node) bool {
+	return slices.ContainsFunc(t.followRefs(definition), func(link source.Node) bool {
+		name, _ := link.Get("type").AsString()
+		return strings.HasPrefix(strings.ToLower(name), "secure")
+	})
 }
 
 // followRefs returns a definition, followed by those that its chain of $ref leads to.

@@ -28,7 +28,7 @@ func readBicep(files []*syntax.File, compiled *Module) *Module {
 	m := newModule(Bicep)
 
 	for _, file := range files {
-		evaluator := eval.New(file, eval.Config{})
+		evaluator := eval.New(file, eval.Config{IgnoreDefaults: true})
 
 		for _, param := range syntax.DeclsOf[*syntax.Param](file) {
 			var fallback *schema.Schema
@@ -37,11 +37,17 @@ func readBicep(files []*syntax.File, compiled *Module) *Module {
 			}
 
 			s := evaluator.ParamSchema(param, fallback)
-			m.addInput(param.Symbol(), &Input{Required: !s.Nullable && param.Default == nil, schema: s})
+			required := !s.Nullable && param.Default == nil
+			m.addInput(param.Symbol(), &Input{Required: required, Sensitive: s.Sensitive, schema: s})
 		}
 
-		for _, output := range syntax.DeclsOf[*syntax.Output](file) {
-			m.Outputs = append(m.Outputs, output.Symbol())
+		for _, decl := range syntax.DeclsOf[*syntax.Output](file) {
+			output := Output{Sensitive: decl.Decorators.Find("secure") != nil}
+			if decl.Symbol() == ResultOutput {
+				output.Shape = evaluator.Eval(decl.Value).Value
+			}
+
+			m.Outputs[decl.Symbol()] = output
 		}
 	}
 

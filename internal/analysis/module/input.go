@@ -15,6 +15,9 @@ type Input struct {
 	// Required reports whether a recipe parameter must set the input.
 	Required bool
 
+	// Sensitive reports whether the input or a part of it is marked sensitive or @secure().
+	Sensitive bool
+
 	// Exactly one of these is set, depending on the language.
 	schema   *schema.Schema
 	variable *variable

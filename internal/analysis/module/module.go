@@ -34,8 +34,8 @@ type Module struct {
 	// Inputs holds the inputs, keyed by name.
 	Inputs map[string]*Input
 
-	// Outputs lists the names of the outputs, sorted.
-	Outputs []string
+	// Outputs holds the outputs, keyed by name.
+	Outputs map[string]Output
 }
 
 // Parse reads the files of one module: the .tf and .tf.json files of a Terraform module, or a Bicep
@@ -57,9 +57,6 @@ func Parse(files []*source.File) (*Module, *diag.Diagnostic) {
 
 	for _, m := range []*Module{readTerraform(parsed.terraform), readBicep(parsed.bicep, compiled), compiled} {
 		if len(m.Inputs) > 0 || len(m.Outputs) > 0 {
-			slices.Sort(m.Outputs)
-			m.Outputs = slices.Compact(m.Outputs)
-
 			return m, nil
 		}
 	}
@@ -129,7 +126,7 @@ func (p *parsedFiles) addUnnamed(file *source.File) *diag.Diagnostic {
 }
 
 func newModule(language Language) *Module {
-	return &Module{Language: language, Inputs: map[string]*Input{}}
+	return &Module{Language: language, Inputs: map[string]*Input{}, Outputs: map[string]Output{}}
 }
 
 func (m *Module) addInput(name string, input *Input) {
@@ -162,6 +159,22 @@ func (m *Module) InputNames() []string { return slices.Sorted(maps.Keys(m.Inputs
 func (m *Module) Accepts(parameter string) bool {
 	isMetaArgument := parameter == "version" || parameter == "source" || parameter == "providers"
 	return m.Input(parameter) != nil || m.Language == Terraform && isMetaArgument
+}
+
+// MissingInputs returns the sorted names of the required inputs that none of the given parameters
+// sets. It omits an input of which a parameter is a misspelling, since that is the mistake to fix.
+func (m *Module) MissingInputs(parameters []string) []string {
+	isSet := map[*Input]bool{}
+	for _, name := range parameters {
+		isSet[m.Input(name)] = true
+	}
+
+	undeclared := slices.DeleteFunc(slices.Clone(parameters), m.Accepts)
+
+	return slices.DeleteFunc(m.InputNames(), func(name string) bool {
+		input := m.Inputs[name]
+		return !input.Required || isSet[input] || diag.Closest(name, undeclared) != ""
+	})
 }
 
 // TakesContext reports whether the module declares the input "context". Radius does not resolve

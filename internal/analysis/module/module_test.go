@@ -35,7 +35,7 @@ func TestParse(t *testing.T) {
 		var b strings.Builder
 
 		fmt.Fprintf(&b, "language: %s\ntakes context: %t\n", m.Language, m.TakesContext())
-		fmt.Fprintf(&b, "outputs: %s\n", strings.Join(m.Outputs, ", "))
+		fmt.Fprintf(&b, "outputs: %s\n", strings.Join(m.OutputNames(), ", "))
 
 		for _, name := range m.InputNames() {
 			fmt.Fprintf(&b, "%s: %s\n", name, describe(m.Input(name)))

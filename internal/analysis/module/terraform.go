@@ -16,9 +16,10 @@ import (
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
-// The parts of a file and of its variable blocks that make up the interface of a module.
+// The parts of a file and of its blocks that make up the interface of a module.
 var (
 	fileSchema = &hcl.BodySchema{
 		Blocks: []hcl.BlockHeaderSchema{
@@ -29,9 +30,11 @@ var (
 	}
 
 	variableSchema = &hcl.BodySchema{
-		Attributes: []hcl.AttributeSchema{{Name: "type"}, {Name: "default"}},
+		Attributes: []hcl.AttributeSchema{{Name: "type"}, {Name: "default"}, {Name: "sensitive"}},
 		Blocks:     []hcl.BlockHeaderSchema{{Type: "validation"}},
 	}
+
+	outputSchema = &hcl.BodySchema{Attributes: []hcl.AttributeSchema{{Name: "value"}, {Name: "sensitive"}}}
 )
 
 // A terraformFile is a parsed .tf or .tf.json file.
@@ -77,7 +80,7 @@ func readTerraform(files []terraformFile) *Module {
 			case "variable":
 				m.mergeVariable(file.source, block, locals)
 			case "output":
-				m.Outputs = append(m.Outputs, block.Labels[0])
+				m.mergeOutput(block)
 			}
 		}
 	}
@@ -120,9 +123,56 @@ func (m *Module) mergeVariable(file *source.File, block *hcl.Block, locals hcl.A
 		input.Required = false
 	}
 
+	if argument := content.Attributes["sensitive"]; argument != nil {
+		input.Sensitive = isTrue(argument.Expr)
+	}
+
 	if argument := content.Attributes["type"]; argument != nil {
 		input.variable.constraint, input.variable.defaults = parseConstraint(argument.Expr)
 	}
+}
+
+// mergeOutput declares an output, or overrides the arguments of its earlier declaration.
+func (m *Module) mergeOutput(block *hcl.Block) {
+	name := block.Labels[0]
+	content, _, _ := block.Body.PartialContent(outputSchema)
+	output := m.Outputs[name]
+
+	if argument := content.Attributes["sensitive"]; argument != nil {
+		output.Sensitive = isTrue(argument.Expr)
+	}
+
+	if argument := content.Attributes["value"]; argument != nil && name == ResultOutput {
+		output.Shape = expressionShape(argument.Expr)
+	}
+
+	m.Outputs[name] = output
+}
+
+func isTrue(expr hcl.Expression) bool {
+	v, _ := expr.Value(nil) // unknown after an error
+	return v.RawEquals(cty.True)
+}
+
+// expressionShape returns the [Output.Shape] of an expression.
+func expressionShape(expr hcl.Expression) value.Value {
+	pairs, diags := hcl.ExprMap(expr)
+	if diags.HasErrors() {
+		return &value.Deferred{}
+	}
+
+	shape := value.Map{}
+
+	for _, pair := range pairs {
+		key, diags := pair.Key.Value(&hcl.EvalContext{})
+		if diags.HasErrors() || key.Type() != cty.String || key.IsNull() {
+			return &value.Deferred{}
+		}
+
+		shape[key.AsString()] = expressionShape(pair.Value)
+	}
+
+	return shape
 }
 
 // parseConstraint returns a type constraint and the defaults of its optional attributes, if any. A

@@ -4,6 +4,8 @@
 package module
 
 import (
+	"cmp"
+	"errors"
 	"regexp"
 	"slices"
 	"strings"
@@ -70,20 +72,46 @@ func findFailure(template string) *hcl.Range {
 	return nil
 }
 
-// evaluateTemplates returns v with its strings as the module receives them. One that has more than
-// escape sequences becomes unknown, since an interpolation can produce any type.
-func evaluateTemplates(v value.Value) value.Value {
+// FindFailingTemplate returns the first [FailingTemplate] among the keys and strings in v, and its
+// path.
+func FindFailingTemplate(v value.Value) (*value.Path, string) {
+	for path, element := range value.Walk(v) {
+		text, _ := value.TextOf(element)
+
+		opening := FailingTemplate(text)
+		if path != nil {
+			opening = cmp.Or(FailingTemplate(value.Text{Source: path.Key}), opening)
+		}
+
+		if opening != "" {
+			return path, opening
+		}
+	}
+
+	return nil, ""
+}
+
+// ErrTemplate is the reason for deferring a string that Terraform evaluates as a template.
+var ErrTemplate = errors.New("template")
+
+var (
+	escapeRemover = strings.NewReplacer("$${", "", "%%{", "")
+	unescaper     = strings.NewReplacer("$${", "${", "%%{", "%{")
+)
+
+// EvaluateTemplates returns v with its strings as a Terraform module receives them. One that has
+// more than escape sequences is deferred, since an interpolation can produce any type.
+func EvaluateTemplates(v value.Value) value.Value {
 	return value.Transform(v, func(_ *value.Path, leaf value.Value) value.Value {
 		text, _ := value.TextOf(leaf)
-		if !templateOpening.MatchString(text.Masked()) {
+
+		switch {
+		case !templateOpening.MatchString(text.Masked()):
 			return nil
+		case len(text.Gaps) > 0 || templateOpening.MatchString(escapeRemover.Replace(text.Source)):
+			return &value.Deferred{Source: text.Source, Reason: cmp.Or(text.Reason, ErrTemplate)}
+		default:
+			return value.String(unescaper.Replace(text.Source))
 		}
-
-		hasUnescaped := templateOpening.MatchString(strings.NewReplacer("$${", "", "%%{", "").Replace(text.Source))
-		if hasUnescaped || len(text.Gaps) > 0 {
-			return value.UnknownOf(value.KindAny)
-		}
-
-		return value.String(strings.NewReplacer("$${", "${", "%%{", "%{").Replace(text.Source))
 	})
 }

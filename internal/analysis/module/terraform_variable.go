@@ -28,7 +28,7 @@ type variable struct {
 // validate takes the steps that Terraform takes: it applies the defaults, converts the value, and
 // evaluates the validation blocks.
 func (v *variable) validate(given value.Value) []schema.Violation {
-	given = evaluateTemplates(given)
+	given = EvaluateTemplates(given)
 
 	if violations := checkType(v.constraint, nil, given); len(violations) > 0 {
 		return violations
@@ -60,7 +60,7 @@ func (v *variable) checkArgument(argument cty.Value) []schema.Violation {
 // checkType returns the parts of v that cannot be converted. Unlike a conversion of the whole
 // value, it finds their paths, and knows the kinds of deferred collections.
 func checkType(constraint cty.Type, at *value.Path, v value.Value) []schema.Violation {
-	if value.IsNull(v) || value.IsUnknown(v) {
+	if value.IsNull(v) {
 		return nil
 	}
 

@@ -115,13 +115,13 @@ func drawProject(t *rapid.T, withMistakes bool) project {
 	}
 
 	p := project{values: map[string]string{}}
-	p.platform = fmt.Sprintf(`resource pack 'Radius.Core/recipePacks@1' = {
+	p.platform = fmt.Sprintf(`resource pack 'Radius.Core/recipePacks@2025-08-01-preview' = {
   name: 'shop'
   properties: { recipes: { 'Acme.Data/caches': {
     kind: 'bicep', source: 'example.com/cache:1', outputs: { host: 'fqdn' }, parameters: { %s }
   } } }
 }
-resource all 'Radius.Core/environments@1' = [for name in %s: {
+resource all 'Radius.Core/environments@2025-08-01-preview' = [for name in %s: {
   name: name, properties: { recipePacks: [pack.id], providers: {} }
 }]`, strings.Join(parameters, ", "), draw("environments", []string{"['dev']", "['dev', 'prod']"}, nil))
 

@@ -5,29 +5,64 @@ package render
 
 import (
 	"cmp"
+	"errors"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/matrix"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/module"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/workspace"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
-// moduleCall returns an element of [Result.Calls]. Like Radius in
-// pkg/recipes/driver/bicep/bicep.go, it merges the parameters first and then resolves them.
-func (d *deployment) moduleCall(r *resource) value.Value {
-	recipe := r.recipe
+// A call is the call of a recipe's module for one resource.
+type call struct {
+	*resource
 
+	// own holds the developer's recipe.parameters, and written those merged with the recipe's.
+	own, written source.Node
+
+	resolver paramresolver.Resolver
+}
+
+// newCall merges the parameters of a resource that has a recipe. Like Radius in
+// pkg/recipes/driver/bicep/bicep.go, it does so before they are resolved.
+func (d *deployment) newCall(r *resource) call {
 	own := r.Body().At(value.PathOf("properties", "recipe", "parameters"))
 	if settings := r.Body().At(value.PathOf("properties", "recipe")); !value.IsKnown(settings.Value) {
 		own = settings // it may have any parameters
 	}
 
-	merged := workspace.MergeParameters(recipe.Parameters, own).Value
+	return call{
+		resource: r,
+		own:      own,
+		written:  workspace.MergeParameters(r.recipe.Parameters, own),
+		resolver: paramresolver.Resolver{Context: d.context(r)},
+	}
+}
 
-	resolved := source.Flatten(merged)
-	if !recipe.TakesContext() {
-		resolved = d.resolve(r, resolved, source.Node{Value: merged})
+// problem returns the problem for a diagnostic about a parameter.
+func (c call) problem(d *diag.Diagnostic) workspace.Problem {
+	p := workspace.Problem{Diagnostic: d, Owner: c.owner, Blocking: errors.Is(d, ErrRecipeFails)}
+	if d.Path != nil && !c.own.Get(d.Path.Root()).Exists() {
+		p.Recipe = c.recipe
+	}
+
+	return p
+}
+
+// moduleCall returns an element of [Result.Calls], and records its problems.
+func (d *deployment) moduleCall(r *resource) value.Value {
+	c, recipe := d.newCall(r), r.recipe
+
+	resolved, errs := c.resolve(showResult)
+	for _, diagnostic := range append(errs, c.validate()...) {
+		d.problems = append(d.problems, c.problem(diagnostic))
+	}
+
+	if recipe.Kind == module.Terraform {
+		resolved = module.EvaluateTemplates(resolved)
 	}
 
 	var condition, loop value.Value = value.Null{}, value.Null{}
@@ -39,7 +74,7 @@ func (d *deployment) moduleCall(r *resource) value.Value {
 		loop = r.Loop
 	}
 
-	names, reasons := unresolvedParameters(merged, resolved)
+	names, reasons := unresolvedParameters(c.written.Value, resolved)
 
 	return source.Flatten(value.Map{
 		"condition":  condition,
@@ -55,13 +90,21 @@ func (d *deployment) moduleCall(r *resource) value.Value {
 	})
 }
 
-// resolve is like [paramresolver.Resolver.Resolve], but also handles deferred values in the
-// parameters and in the context. It reports each error as a mistake of the resource, unless a
-// deployment may replace the parameter in written.
-func (d *deployment) resolve(r *resource, parameters value.Value, written source.Node) value.Value {
-	resolver := paramresolver.Resolver{Context: d.context(r)}
+// A presenter returns the value that takes the place of an expression, given its result.
+type presenter func(e paramresolver.Expression, result value.Value) value.Value
 
-	return value.Transform(parameters, func(path *value.Path, leaf value.Value) value.Value {
+// resolve is like [paramresolver.Resolver.Resolve], but also handles deferred values in the
+// parameters and in the context. An expression that fails is deferred. That is no error if a
+// deployment may replace its parameter.
+func (c call) resolve(present presenter) (value.Value, diag.Diagnostics) {
+	parameters := source.Flatten(c.written.Value)
+	if c.recipe.TakesContext() {
+		return parameters, nil
+	}
+
+	var failures diag.Diagnostics
+
+	resolved := value.Transform(parameters, func(path *value.Path, leaf value.Value) value.Value {
 		template := matrix.Scan(leaf)
 		if len(template.Expressions) == 0 {
 			return nil
@@ -72,25 +115,25 @@ func (d *deployment) resolve(r *resource, parameters value.Value, written source
 				return matrix.Placeholder(e.Source, leaf)
 			}
 
-			result, errs := resolver.ResolveExpression(path, e)
-			if len(errs) > 0 && mayBeReplaced(written, path) {
-				return matrix.Placeholder(e.Source, written.Value)
+			result, errs := c.resolver.ResolveExpression(path, e)
+
+			switch {
+			case len(errs) == 0:
+				return present(e, result)
+			case mayBeReplaced(c.written, path):
+				return matrix.Placeholder(e.Source, c.written.Value)
+			default:
+				failures = append(failures, errs...)
+				return matrix.Placeholder(e.Source, leaf)
 			}
-
-			for _, err := range errs {
-				err.Cause, err.ResourceType, err.Range = ErrRecipeFails, r.typeName(), r.Range()
-
-				problem := workspace.Problem{Diagnostic: err, Owner: r.owner, Blocking: true}
-				if name := path.Root(); written.Get(name).Key == r.recipe.Parameters.Get(name).Key {
-					problem.Recipe = r.recipe
-				}
-
-				d.problems = append(d.problems, problem)
-			}
-
-			return showResult(e, result)
 		})
 	})
+
+	for _, err := range failures {
+		err.Cause, err.ResourceType, err.Range = ErrRecipeFails, c.typeName(), c.Range()
+	}
+
+	return resolved, failures
 }
 
 // mayBeReplaced reports whether a deferred spread may replace the value at a path.

@@ -16,12 +16,9 @@ func (d *deployment) context(r *resource) value.Value {
 
 	sections := providerScopes(r.target.environment.Providers().Value)
 
-	// If nothing ties the resource or its pack to the environment, they may be meant for another
-	// one, which has the providers that this one lacks.
-	isAssumed := !r.target.named && r.usesUnattachedPack()
-
+	// Another environment may have the providers that this one lacks.
 	for section, input := range sections {
-		if isAssumed && value.IsNull(input) {
+		if r.assumesEnvironment() && value.IsNull(input) {
 			sections[section] = &value.Deferred{Reason: errNoProviders}
 		}
 	}
@@ -30,27 +27,16 @@ func (d *deployment) context(r *resource) value.Value {
 	sections[recipecontext.Environment] = r.target.id
 	sections[recipecontext.Application] = r.application()
 
-	for section, input := range sections {
-		sections[section] = deferIfMalformed(section, input)
-	}
-
-	context, _ := recipecontext.Build(recipecontext.Inputs{ // no input is malformed
+	context, _ := recipecontext.Build(recipecontext.Inputs{ // validation reports malformed inputs
 		Sections:     sections,
 		ResourceType: r.typeName(),
 		Properties:   r.properties(),
 		Connections:  d.connections(value.Lookup(written, "connections")),
+		Stored:       true,
+		Malformed:    &value.Deferred{Reason: errIncompleteID},
 	})
 
 	return context
-}
-
-// deferIfMalformed replaces an input from which no fields can be derived.
-func deferIfMalformed(section *recipecontext.Section, input value.Value) value.Value {
-	if section.Rejects(input) {
-		return &value.Deferred{Reason: errIncompleteID}
-	}
-
-	return input
 }
 
 // providerScopes returns the inputs of the context that the providers of an environment determine,
@@ -106,5 +92,5 @@ func (d *deployment) connectionTarget(id value.Value) value.Value {
 		properties = target.connectedProperties()
 	}
 
-	return value.Map{"id": deferIfMalformed(recipecontext.Resource, id), "properties": properties}
+	return value.Map{"id": id, "properties": properties}
 }

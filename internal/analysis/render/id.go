@@ -14,7 +14,8 @@ import (
 // such as the resource group.
 var errIncompleteID = errors.New("incomplete resource ID")
 
-const groupPrefix value.String = "/planes/radius/local/resourceGroups/"
+// groupPrefix is in lower case, however a request spells it (pkg/middleware/normalizepath.go).
+const groupPrefix value.String = "/planes/radius/local/resourcegroups/"
 
 // groupScope returns the start of the IDs in a resource group, whose name may be "" if it is not
 // known.
@@ -54,6 +55,7 @@ func scopeOf(id value.Value) value.Value {
 		return id
 	}
 
+	text.Source = strings.Replace(text.Source, "/resourceGroups/", "/resourcegroups/", 1)
 	scope, _, _ := strings.Cut(text.Masked(), "/providers/")
 
 	return text.Slice(value.SpanOf(scope)).Value()

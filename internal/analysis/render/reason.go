@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/bicep/eval"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/module"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
@@ -27,7 +28,7 @@ const (
 	errNoApplication explanation = `The value depends on the application. Pass its ID as the parameter "application".`
 	errNoProviders   explanation = "The value depends on the providers of the environment. " +
 		"Set the providers in the environment, and pass its file."
-	errNoManifest explanation = "The value depends on the defaults of a resource type. Pass the manifest of the type."
+	errNoManifest explanation = "The value depends on the schema of a resource type. Pass the manifest of the type."
 	errExisting   explanation = "The value is unknown until deployment, " +
 		"because it depends on a resource that these files do not deploy."
 )
@@ -73,6 +74,8 @@ func sentenceFor(reason error) string {
 	switch {
 	case errors.Is(reason, eval.ErrDeployTime):
 		return "The value depends on the result of a deployment."
+	case errors.Is(reason, module.ErrTemplate):
+		return "Terraform evaluates the string as a template."
 	case errors.Is(reason, eval.ErrUnsupported):
 		return "The value depends on a Bicep operation that is not evaluated before deployment."
 	default:

@@ -4,9 +4,6 @@
 package render
 
 import (
-	"errors"
-	"fmt"
-
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/bicep/eval"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/resourcetype"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/schema"
@@ -30,9 +27,10 @@ type resource struct {
 	manifest *resourcetype.Type
 	schema   *schema.Schema
 
-	// id is the ID of the resource, and reference what its symbol evaluates to. Both are nil if
-	// nothing is known.
-	id, reference value.Value
+	// id is the ID of the resource, or nil if nothing is known.
+	id value.Value
+
+	stored value.Value // caches [resource.storedProperties]
 
 	// These are set if the resource needs a recipe. See [deployment.findRecipe].
 	target target
@@ -79,8 +77,6 @@ func (d *deployment) evaluate(instance *eval.Instance) *resource {
 		d.findRecipe(r)
 	}
 
-	r.reference = r.newReference()
-
 	return r
 }
 
@@ -97,34 +93,13 @@ func (d *deployment) scopeFor(instance *eval.Instance) value.Value {
 	return d.target.scope
 }
 
-// newReference returns the value of the resource's symbol.
-func (r *resource) newReference() value.Value {
-	if !r.Body().IsObject() {
-		return r.Body().Value
-	}
-
-	// The elements have no positions, so that a diagnostic about one is reported where it is used.
-	reference := value.MapOf(r.Body().Value)
-	reference["id"] = r.id
-	reference["type"] = value.String(r.typeName())
-	reference["apiVersion"] = value.String(r.Resource.Type.Version)
-	reference["properties"] = r.storedProperties()
-
-	for _, key := range []string{"location", "systemData", "tags"} {
-		if reference[key] == nil {
-			reference[key] = r.deferredAt(key, eval.ErrDeployTime)
-		}
-	}
-
-	return reference
-}
-
 func (r *resource) typeName() string { return r.Resource.Type.Name }
+
+func (r *resource) isManual() bool { return r.manifest != nil && r.manifest.Manual }
 
 // needsRecipe reports whether Radius runs a recipe for the resource.
 func (r *resource) needsRecipe() bool {
-	isManual := r.manifest != nil && r.manifest.Manual
-	return r.class == managed && !isManual && !r.Resource.Existing && !r.IsDisabled()
+	return r.class == managed && !r.isManual() && !r.Resource.Existing && !r.IsDisabled()
 }
 
 // errorf returns an error at the declaration of the resource.
@@ -172,125 +147,6 @@ func (r *resource) properties() value.Value {
 	}
 
 	return r.schema.ApplyDefaults(written, schema.NullIsValue)
-}
-
-// storedProperties returns the properties as Bicep reads them once the resource is deployed.
-// Whatever the recipe may set is deferred.
-func (r *resource) storedProperties() value.Value {
-	if r.Resource.Existing {
-		return r.existingProperties()
-	}
-
-	properties := r.properties()
-	if r.IsDisabled() {
-		return r.deferredAt("properties", eval.ErrDeployTime)
-	}
-
-	if !value.IsKnown(properties) {
-		return properties
-	}
-
-	stored := value.MapOf(r.schema.Redact(properties))
-
-	if r.recipe != nil {
-		for _, name := range r.recipe.Outputs().Keys() {
-			stored[name] = r.deferredAt("properties."+name, outputReason(name))
-		}
-	}
-
-	if r.schema == nil {
-		return r.openObjectAt("properties", eval.ErrDeployTime).With(stored)
-	}
-
-	for name, property := range r.schema.Properties {
-		isMapped := r.recipe != nil && r.recipe.Outputs().Get(name).Exists()
-		if property.ReadOnly || isMapped || value.IsNull(stored[name]) {
-			stored[name] = r.output(name, property)
-		}
-	}
-
-	stored["provisioningState"] = r.deferredAt("properties.provisioningState", eval.ErrDeployTime)
-	stored["secrets"] = r.openObjectAt("properties.secrets", eval.ErrDeployTime).With(r.secrets())
-
-	if value.IsOpen(properties) {
-		return r.openObjectAt("properties", eval.ErrDeployTime).With(stored)
-	}
-
-	return r.openObjectAt("properties", eval.ErrOptionalKeys).With(stored)
-}
-
-// existingProperties returns the properties of an existing resource, of which only the types are
-// known.
-func (r *resource) existingProperties() value.Value {
-	declared := value.Map{}
-
-	if r.schema != nil {
-		for name, s := range r.schema.Properties {
-			property := r.deferredAt("properties."+name, errExisting)
-			property.Type = s.Kind
-			declared[name] = property
-		}
-	}
-
-	return r.openObjectAt("properties", errExisting).With(declared)
-}
-
-// An outputReason is the reason for deferring the property with this name, which a recipe sets.
-type outputReason string
-
-func (o outputReason) Error() string { return "recipe output " + string(o) }
-
-func (outputReason) Unwrap() error { return eval.ErrDeployTime }
-
-// output returns the deferred value of a property that the recipe may set.
-func (r *resource) output(name string, s *schema.Schema) value.Value {
-	output := r.deferredAt("properties."+name, outputReason(name))
-	output.Type = s.Kind
-
-	if s.ReadOnly && r.neverSets(name) {
-		output.Reason = &eval.AbsentError{
-			Cause: ErrUnsetOutput,
-			Message: fmt.Sprintf("The recipe for %s never sets %s, so reading that property fails. "+
-				"Add the property to the outputs in %s.",
-				r.typeName(), diag.Quote(name), r.recipe.Outputs().Key),
-		}
-	}
-
-	return output
-}
-
-// neverSets reports whether a property is certainly absent after the recipe has run. If a recipe
-// maps outputs, Radius stores only those (pkg/recipes/util/outputs.go).
-func (r *resource) neverSets(name string) bool {
-	if r.recipe == nil || resourcetype.IsCommon(name) {
-		return false
-	}
-
-	outputs := r.recipe.Outputs()
-	isMapped := !value.IsNull(value.Lookup(outputs.Value, name))
-	isWritten := !value.IsNull(value.Lookup(r.writtenProperties(), name))
-
-	return len(outputs.Keys()) > 0 && !isMapped && !isWritten
-}
-
-// secrets returns what Radius stores of the secrets of a resource.
-func (r *resource) secrets() value.Map {
-	return value.Map{"name": r.deferredAt("properties.secrets.name", outputReason("secrets.name"))}
-}
-
-// connectedProperties returns the properties as the recipes of other resources see them.
-func (r *resource) connectedProperties() value.Value {
-	stored := value.Lookup(r.reference, "properties")
-	if r.schema == nil {
-		return stored
-	}
-
-	// An expression can only read keys, and each one that may be omitted is deferred.
-	if errors.Is(value.OpenReason(stored), eval.ErrOptionalKeys) {
-		stored = value.MapOf(stored)
-	}
-
-	return with(r.schema.Redact(stored), value.Map{"secrets": r.secrets()})
 }
 
 // deferredAt returns the deferred value at a dotted path of the resource.

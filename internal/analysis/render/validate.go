@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/bicep/eval"
@@ -33,10 +32,8 @@ func (r *resource) validateType() diag.Diagnostics {
 		return nil
 	}
 
-	versions := slices.Sorted(maps.Keys(r.manifest.Versions))
-
 	return diag.Diagnostics{r.typeErrorf(ErrInvalidResource, "The type has no API version %s. Available versions: %s.",
-		diag.Quote(r.Resource.Type.Version), diag.QuotedList(versions, "and"))}
+		diag.Quote(r.Resource.Type.Version), diag.QuotedList(r.manifest.VersionNames(), "and"))}
 }
 
 func (r *resource) validateBody() diag.Diagnostics {
@@ -134,7 +131,7 @@ func isAboutKey(v schema.Violation) bool {
 }
 
 // validateUnique reports a resource that has the ID of another one in the same file. Different
-// modules may deploy one resource repeatedly.
+// modules may deploy one resource repeatedly, unless they disagree about its properties.
 func (d *deployment) validateUnique(r *resource) diag.Diagnostics {
 	key, _ := keyOf(r.id)
 
@@ -143,13 +140,28 @@ func (d *deployment) validateUnique(r *resource) diag.Diagnostics {
 			break
 		}
 
-		if other.Parent == r.Parent && other.IsCertain() && !other.Resource.Existing {
+		if !other.IsCertain() || other.Resource.Existing {
+			continue
+		}
+
+		if other.Parent == r.Parent || differ(r.properties(), other.properties()) {
 			return diag.Diagnostics{r.errorf("The resource %s in %s has the same type and name. Rename one of them.",
 				diag.Quote(other.Address), other.Range())}
 		}
 	}
 
 	return nil
+}
+
+// differ reports whether two values are different, whatever their deferred parts turn out to be.
+func differ(a, b value.Value) bool {
+	if value.IsWhollyKnown(a) && value.IsWhollyKnown(b) {
+		return !value.Equal(a, b)
+	}
+
+	return slices.ContainsFunc(slices.Concat(value.MapOf(a).Keys(), value.MapOf(b).Keys()), func(key string) bool {
+		return differ(value.Lookup(a, key), value.Lookup(b, key))
+	})
 }
 
 // validateIDs checks the properties that Radius parses as resource IDs (pkg/resourceutil/utils.go

@@ -42,6 +42,11 @@ func Parse(file *source.File) *Manifest {
 
 	p := &manifestParser{file: file, diags: syntaxErrors, schemas: map[*source.Object]*schema.Schema{}}
 
+	if file.HasBOM {
+		p.errorf(file.Point(1, 1), "Radius rejects a manifest that starts with a byte order mark. "+
+			"Save the file as UTF-8 without one.")
+	}
+
 	var types []*Type
 
 	if len(documents) == 0 && len(syntaxErrors) > 0 {
@@ -135,6 +140,12 @@ func (p *manifestParser) parseType(namespace, name string, definition source.Nod
 
 	// The tilde sorts a stable version after the preview of the same date.
 	versions := slices.SortedFunc(maps.Keys(t.Versions), func(a, b string) int { return cmp.Compare(a+"~", b+"~") })
+
+	for _, version := range versions {
+		if secrets := t.Versions[version].Properties["secrets"]; secrets != nil && !t.Manual {
+			p.checkSecrets(secrets)
+		}
+	}
 
 	preferred := p.stringField(fields, "defaultApiVersion")
 	if preferred != "" && t.Versions[preferred] == nil {

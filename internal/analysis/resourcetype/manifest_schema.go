@@ -94,7 +94,12 @@ func (p *manifestParser) parseSchema(key string, definition source.Node, path *v
 	p.parseRequired(s, fields["required"], path)
 	p.parseEnum(s, p.field(fields, "enum", value.KindArray))
 	p.parseLimits(s, fields)
-	p.parseDefault(s, fields["default"])
+	s.Default = p.parseSample(s, "default", fields["default"])
+	p.parseSample(s, "example", mapping.Get("example"))
+
+	for _, keyword := range []string{"description", "title", "format"} {
+		p.expect(keyword, mapping.Get(keyword), value.KindString, "a string")
+	}
 
 	return s
 }
@@ -230,6 +235,11 @@ func (p *manifestParser) parseProperties(s *schema.Schema, fields fieldSet, path
 			continue
 		}
 
+		if value.IsNull(property.Value) {
+			p.errorf(property.Key, "%s needs a schema, such as { type: string }. Radius rejects the type.",
+				diag.Quote(name))
+		}
+
 		s.Properties[name] = p.parseSchema(name, property, path.Child(name))
 	}
 }
@@ -250,9 +260,19 @@ func (p *manifestParser) parseAdditional(s *schema.Schema, additional source.Nod
 
 	s.Additional = p.parseSchema(keyword, additional, path.Child(keyword))
 
-	if len(s.Properties) > 0 {
+	constrains := func(key string) bool { return additional.Get(key).Exists() }
+	isUntyped := additional.IsObject() &&
+		!slices.ContainsFunc([]string{"type", "items", "properties", keyword, "$ref"}, constrains)
+
+	switch {
+	case len(s.Properties) > 0:
 		p.errorf(additional.Key, `An object can have either "properties" or %q. `+
 			"Radius rejects a type with both.", keyword)
+	case path == nil:
+		p.errorf(additional.Key, "Radius adds properties to every type, and so rejects %q at the top level. "+
+			"Move the map into a property.", keyword)
+	case isUntyped && path.Key != "platformOptions":
+		p.errorf(additional.Key, "%q needs a type, such as { type: string }. Radius rejects the type.", keyword)
 	}
 }
 
@@ -261,6 +281,11 @@ func (p *manifestParser) parseRequired(s *schema.Schema, required source.Node, p
 
 	for _, item := range p.expect("required", required, value.KindArray, "a list of names").Items() {
 		name := value.Format(item.Value)
+		if slices.Contains(s.Required, name) {
+			p.errorf(item.Range, "%s is required twice. Radius rejects the type.", diag.Quote(name))
+			continue
+		}
+
 		s.Required = append(s.Required, name)
 
 		if property := s.Properties[name]; property != nil {
@@ -288,20 +313,42 @@ func (p *manifestParser) parseEnum(s *schema.Schema, enum source.Node) {
 	s.Enum = p.parseValues(s, "enum", enum.Items())
 }
 
-func (p *manifestParser) parseDefault(s *schema.Schema, defaultValue source.Node) {
-	if !defaultValue.Exists() || value.IsDeferred(defaultValue.Value) {
-		return
+// parseSample returns the default or the example of s, or nil. It must conform to s.
+func (p *manifestParser) parseSample(s *schema.Schema, keyword string, n source.Node) value.Value {
+	if value.IsNull(n.Value) || value.IsDeferred(n.Value) {
+		return nil
 	}
 
-	s.Default = p.parseValues(s, "default", []source.Node{defaultValue})[0]
+	sample := p.parseValues(s, keyword, []source.Node{n})[0]
 
-	for _, violation := range s.Validate(s.Default, schema.NullIsAbsent) {
+	for _, violation := range s.Validate(sample, schema.NullIsAbsent) {
 		if violation.IsRejected() {
-			subject := value.PathOf("default").Join(violation.Path).String()
+			subject := value.PathOf(keyword).Join(violation.Path).String()
 
-			d := p.errorf(defaultValue.At(violation.Path).Range,
-				"Radius rejects the type: %s", violation.Describe(subject))
+			d := p.errorf(n.At(violation.Path).Range, "Radius rejects the type: %s", violation.Describe(subject))
 			d.Suggestion = violation.Suggestion
+		}
+	}
+
+	return sample
+}
+
+// checkSecrets checks the property "secrets". Radius does so only after a recipe has run, in
+// pkg/dynamicrp/backend/processor/dynamicresource.go.
+func (p *manifestParser) checkSecrets(secrets *schema.Schema) {
+	const consequence = " Otherwise, every deployment of the type fails."
+
+	if secrets.Kind != value.KindObject && secrets.Kind != value.KindAny {
+		p.errorf(secrets.Range, `The property "secrets" must be an object, or have another name.`+consequence)
+	}
+
+	for name, secret := range secrets.Properties {
+		switch {
+		case secret.Kind != value.KindString && secret.Kind != value.KindAny:
+			p.errorf(secret.Range, `%s must be a string, like every property of "secrets".`+consequence,
+				diag.Quote(name))
+		case name == "name" && !secret.ReadOnly:
+			p.errorf(secret.Range, `Radius sets "secrets.name", so it must be readOnly itself.`+consequence)
 		}
 	}
 }

@@ -5,6 +5,8 @@ package resourcetype
 
 import (
 	"errors"
+	"maps"
+	"slices"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/schema"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
@@ -49,4 +51,27 @@ func (t *Type) Version(name string) *schema.Schema {
 	}
 
 	return t.Versions[name]
+}
+
+// AnyVersion returns a schema for the properties in any API version. One recipe serves them all.
+func (t *Type) AnyVersion() *schema.Schema {
+	union := t.Schema
+
+	for _, name := range t.VersionNames() {
+		if version := t.Versions[name]; version != t.Schema {
+			union = schema.Union(union, version)
+		}
+	}
+
+	return union
+}
+
+// VersionNames returns the sorted names of the API versions.
+func (t *Type) VersionNames() []string { return slices.Sorted(maps.Keys(t.Versions)) }
+
+// HasWritableSecrets reports whether developers set the property "secrets". Otherwise, it only
+// describes the secrets that a recipe returns.
+func (t *Type) HasWritableSecrets() bool {
+	secrets := t.AnyVersion().Properties["secrets"]
+	return secrets != nil && secrets.IsWritable() && secrets.Properties["name"] == nil
 }

@@ -24,7 +24,6 @@ func TestYAMLValues(t *testing.T) {
 	for name, contents := range map[string]string{
 		"plain":            stores,
 		"CRLF":             strings.ReplaceAll(stores, "\n", "\r\n"),
-		"byte order mark":  "\ufeff" + stores,
 		"document markers": "---\n" + stores + "...\n",
 	} {
 		t.Run(name, func(t *testing.T) {

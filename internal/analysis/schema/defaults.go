@@ -65,14 +65,19 @@ func (s *Schema) ApplyDefaults(v value.Value, nulls NullMode) value.Value {
 // Redact returns v with its sensitive values replaced by null. Radius stores a resource that way
 // (pkg/portableresources/backend/controller/createorupdateresource.go), so that only its own recipe
 // sees them.
-func (s *Schema) Redact(v value.Value) value.Value {
+func (s *Schema) Redact(v value.Value) value.Value { return s.ReplaceSensitive(v, value.Null{}) }
+
+// ReplaceSensitive returns v with each sensitive value that is not null replaced.
+func (s *Schema) ReplaceSensitive(v, replacement value.Value) value.Value {
 	switch {
 	case s == nil || value.IsNull(v):
 		return v
 	case s.Sensitive:
-		return value.Null{}
+		return replacement
 	default:
-		return s.mapElements(v, (*Schema).Redact)
+		return s.mapElements(v, func(schema *Schema, element value.Value) value.Value {
+			return schema.ReplaceSensitive(element, replacement)
+		})
 	}
 }
 

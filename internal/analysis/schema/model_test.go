@@ -230,7 +230,7 @@ func (m *model) validate(path *value.Path, v any) []verdict {
 	case object:
 		for _, name := range m.Required {
 			nullable := m.element(name) != nil && m.element(name).Nullable
-			if v[name] == nil && !nullable {
+			if element, isPresent := v[name]; !isPresent || element == nil && !nullable {
 				verdicts = append(verdicts, verdict{path.Child(name).String(), true})
 			}
 		}
@@ -364,6 +364,9 @@ func drawProperties(t *rapid.T, m *model, depth int) {
 	if oneIn(t, 4, "closed") {
 		m.Additional = false
 	}
+
+	slices.Sort(m.Required)
+	m.Required = slices.Compact(m.Required)
 }
 
 // drawValue draws a value that mostly conforms to a schema.

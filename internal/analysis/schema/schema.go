@@ -104,7 +104,7 @@ func (s *Schema) SensitivePaths(path string) []string {
 		return nil
 	}
 
-	if s.Sensitive || len(s.Items.SensitivePaths(path)) > 0 || len(s.Additional.SensitivePaths(path)) > 0 {
+	if s.Sensitive || s.Items.HasSensitive() || s.Additional.HasSensitive() {
 		return []string{path}
 	}
 
@@ -114,4 +114,37 @@ func (s *Schema) SensitivePaths(path string) []string {
 	}
 
 	return paths
+}
+
+// HasSensitive reports whether the value or any part of it is sensitive. s may be nil, and must not
+// be recursive.
+func (s *Schema) HasSensitive() bool {
+	if s == nil {
+		return false
+	}
+
+	for _, property := range s.Properties {
+		if property.HasSensitive() {
+			return true
+		}
+	}
+
+	return s.Sensitive || s.Items.HasSensitive() || s.Additional.HasSensitive()
+}
+
+// At returns the schema of the value at a path, or nil if it is unconstrained. Below a sensitive
+// value, it returns the schema of that value. s may be nil.
+func (s *Schema) At(path *value.Path) *Schema {
+	for _, step := range path.Steps() {
+		switch {
+		case s == nil || s.Sensitive:
+			return s
+		case step.IsIndex:
+			s = s.Items
+		default:
+			s, _ = s.Element(step.Key)
+		}
+	}
+
+	return s
 }

@@ -177,7 +177,10 @@ func (val *validator) validateRequired(s *Schema, path *value.Path, object value
 	}
 
 	for _, name := range s.Required {
-		if s.IsRequired(name) && val.nulls.omits(object.Get(s.spelling(name, object.Keys))) {
+		element := object.Get(s.spelling(name, object.Keys))
+
+		// Only Azure lets a nullable property be omitted. Radius needs the null.
+		if s.IsRequired(name) && val.nulls.omits(element) || !s.ARM && element == nil {
 			undeclared := slices.DeleteFunc(object.Keys(), func(key string) bool { return s.Properties[key] != nil })
 			val.report(Violation{Problem: Missing, Path: path.Child(name), Misspelling: diag.Closest(name, undeclared)})
 		}
@@ -197,9 +200,9 @@ func (val *validator) validateElements(s *Schema, path *value.Path, object value
 
 		switch {
 		case !declared && s.Closed:
-			val.report(Violation{Problem: Forbidden, Path: path.Child(key), Suggestion: diag.Closest(key, s.Names())})
+			val.report(Violation{Problem: Forbidden, Path: path.Child(key), Suggestion: s.closestWritable(key)})
 		case !declared:
-			val.report(Violation{Problem: Undeclared, Path: path.Child(key), Suggestion: diag.Closest(key, s.Names())})
+			val.report(Violation{Problem: Undeclared, Path: path.Child(key), Suggestion: s.closestWritable(key)})
 		case !isMapValue && schema.ReadOnly:
 			val.report(Violation{Problem: Overwritten, Path: path.Child(key)})
 			val.validate(schema, path.Child(key), element)
@@ -207,6 +210,12 @@ func (val *validator) validateElements(s *Schema, path *value.Path, object value
 			val.validate(schema, path.Child(key), element)
 		}
 	}
+}
+
+// closestWritable returns the property that an undeclared key was probably meant to set, or "".
+func (s *Schema) closestWritable(key string) string {
+	isReadOnly := func(name string) bool { return s.Properties[name].ReadOnly }
+	return diag.Closest(key, slices.DeleteFunc(s.Names(), isReadOnly))
 }
 
 // Match checks the type of v and, if v is known, the enum. It checks neither limits nor elements.

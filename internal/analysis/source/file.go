@@ -36,6 +36,9 @@ type File struct {
 	// Text is the contents in UTF-8, without a byte order mark, and with LF for every line ending.
 	Text string
 
+	// HasBOM reports whether the contents started with a byte order mark.
+	HasBOM bool
+
 	raw string // Text with its original line endings
 
 	// Most files of a repository are of no interest, so these are computed on demand.
@@ -46,10 +49,10 @@ type File struct {
 // NewFile decodes the contents of a file. They are UTF-8, unless they start with the byte order
 // mark of UTF-16.
 func NewFile(name, contents string) *File {
-	raw := strings.TrimPrefix(toUTF8(contents), "\ufeff")
+	raw, hasBOM := strings.CutPrefix(toUTF8(contents), "\ufeff")
 	text := strings.ReplaceAll(strings.ReplaceAll(raw, "\r\n", "\n"), "\r", "\n")
 
-	file := &File{Name: name, Text: text, raw: raw}
+	file := &File{Name: name, Text: text, HasBOM: hasBOM, raw: raw}
 	file.index = sync.OnceValue(func() *lineIndex { return newLineIndex(text) })
 	file.parseJSON = sync.OnceValues(func() (Node, *diag.Diagnostic) {
 		return ParseJSON(file.Slice(0, len(file.Text)))

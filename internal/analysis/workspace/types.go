@@ -40,9 +40,13 @@ func (l *loader) loadManifests(files, fallbacks []*source.File) {
 		}
 	}
 
-	// Definitions in different directories conflict only for a file that is equally near to both.
 	for _, pack := range l.Packs {
 		for _, recipe := range pack.Recipes {
+			if t := types.Find(recipe.Type, recipe.Definition.Range.File); t != nil {
+				recipe.ResourceType = t.Name
+			}
+
+			// Definitions in different directories conflict only for a file that is equally near to both.
 			if tie := types.Tie(recipe.Type, recipe.Definition.Range.File); tie != nil {
 				l.report(recipe.Owner, tie)
 			}

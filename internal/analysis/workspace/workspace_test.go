@@ -54,7 +54,7 @@ func mergedParameters(c *fixture.Case) (value.Value, *diag.Diagnostic) {
 
 func TestImportedFileIsReadOnce(t *testing.T) {
 	const pack = `import { zone } from '../shared.bicep'
-resource pack 'Radius.Core/recipePacks@1' = {
+resource pack 'Radius.Core/recipePacks@2025-08-01-preview' = {
   name: '%s'
   properties: { recipes: { 'A.B/c': { kind: 'bicep', source: 's', parameters: { zone: zone } } } }
 }`

@@ -79,13 +79,10 @@ func (s *scope) evalAccess(access *syntax.Access) (source.Node, error) {
 // checkDeferredElement returns nil if a deferred element is the result of an access, and otherwise
 // the reason for deferring the access itself.
 func (s *scope) checkDeferredElement(access *syntax.Access, element *value.Deferred) error {
-	//nolint:errorlint // A value that is derived from an absent element is not absent.
-	absent, isAbsent := element.Reason.(*AbsentError)
-
-	switch {
-	case isAbsent && access.Safe:
+	switch absent := absenceOf(element); {
+	case absent != nil && access.Safe:
 		return ErrDeployTime
-	case isAbsent:
+	case absent != nil:
 		return s.errorf(absent.Cause, access, "%s", absent.Message)
 	case element.Source == "": // the access is the only source code to show
 		return element.Reason

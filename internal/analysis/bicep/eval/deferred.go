@@ -80,6 +80,20 @@ func (e *AbsentError) Error() string { return e.Message }
 // Unwrap returns [ErrDeployTime].
 func (*AbsentError) Unwrap() error { return ErrDeployTime }
 
+// IsAbsent reports whether v is deferred for an [*AbsentError].
+func IsAbsent(v value.Value) bool { return absenceOf(v) != nil }
+
+func absenceOf(v value.Value) *AbsentError {
+	deferred, ok := v.(*value.Deferred)
+	if !ok {
+		return nil
+	}
+
+	absent, _ := deferred.Reason.(*AbsentError) //nolint:errorlint // A value that is derived from it is not absent.
+
+	return absent
+}
+
 // An UnknownFunctionError is the reason for deferring a call of a function that this package does
 // not implement.
 type UnknownFunctionError struct {
@@ -131,6 +145,10 @@ func Diagnostics(nodes ...source.Node) diag.Diagnostics {
 // requireKnown returns nil if n is known and is not an open collection. Otherwise it returns the
 // reason for deferring an operation on n.
 func requireKnown(n source.Node) error {
+	if IsAbsent(n.Value) {
+		return ErrDeployTime // the result of the operation is not absent
+	}
+
 	if deferred, ok := n.Value.(*value.Deferred); ok {
 		return deferred.Reason
 	}

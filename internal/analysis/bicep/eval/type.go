@@ -121,6 +121,10 @@ func (b *schemaBuilder) addType(e *Evaluator, expr syntax.Type) {
 			}
 		}
 
+	case *syntax.DerivedType:
+		b.useFallback()
+		b.Nullable = b.Nullable && !expr.OfResource
+
 	default:
 		b.useFallback()
 	}

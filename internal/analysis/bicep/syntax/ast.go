@@ -103,7 +103,8 @@ type (
 	// An Output declares an output. Identifiers cannot refer to it.
 	Output struct {
 		decl
-		Value Expr
+		Decorators Decorators
+		Value      Expr
 	}
 
 	// A Func declares a function.
@@ -431,7 +432,12 @@ type (
 
 	// A DerivedType is computed from another type or from a resource type, as in config.size or
 	// resourceInput<'…'>. The tree does not keep its parts.
-	DerivedType struct{ typeExpr }
+	DerivedType struct {
+		typeExpr
+
+		// OfResource reports whether the type is resourceInput<...> or the like, or a part of one.
+		OfResource bool
+	}
 )
 
 // A TypeMember is a property of an object type or an item of a tuple type.

@@ -22,7 +22,7 @@ func (p *parser) parseStatement() []Decl {
 	case "var":
 		return []Decl{p.parseVar()}
 	case "output":
-		return []Decl{p.parseOutput()}
+		return []Decl{p.parseOutput(decorators)}
 	case "func":
 		return []Decl{p.parseFunc()}
 	case "type":
@@ -122,14 +122,14 @@ func (p *parser) parseVar() *Var {
 }
 
 // output := "output" name type initializer
-func (p *parser) parseOutput() *Output {
+func (p *parser) parseOutput(decorators Decorators) *Output {
 	// An output is not a symbol, so a broken one must not shadow anything.
 	keyword := p.next()
 	name := p.expectName().text
 	p.parseOptionalType()
 	initializer := p.parseInitializer()
 
-	return &Output{decl: decl{p.rangeFrom(keyword), name}, Value: initializer}
+	return &Output{decl: decl{p.rangeFrom(keyword), name}, Decorators: decorators, Value: initializer}
 }
 
 // func := "func" name "(" ( name type ","? )* ")" type "=>" expression

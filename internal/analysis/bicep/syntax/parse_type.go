@@ -54,8 +54,11 @@ func (p *parser) parsePostfixType() Type {
 			t = &NullableType{typeExpr: p.typeFrom(first), Base: t}
 
 		case p.at("."), p.at("["), p.at("<"), p.at("!"):
+			base, isDerived := t.(*DerivedType)
+			ofResource := p.at("<") || isDerived && base.OfResource
+
 			p.parseDerivation()
-			t = &DerivedType{p.typeFrom(first)}
+			t = &DerivedType{typeExpr: p.typeFrom(first), OfResource: ofResource}
 
 		default:
 			return t
@@ -112,7 +115,7 @@ func (p *parser) parsePrimaryType() Type {
 		p.next()
 		p.parseString()
 
-		return &DerivedType{p.typeFrom(t)}
+		return &DerivedType{typeExpr: p.typeFrom(t)}
 
 	case t.kind == tokenName && keywordLiterals[t.text] == nil:
 		p.next()
@@ -147,7 +150,7 @@ func (p *parser) parseLiteralType() Type {
 		p.next()
 		p.parsePrimaryType()
 
-		return &DerivedType{p.typeFrom(first)}
+		return &DerivedType{typeExpr: p.typeFrom(first)}
 
 	case first.kind == tokenInteger || first.kind == tokenName:
 		v = p.parseLiteral().Value
