@@ -114,6 +114,7 @@ var (
 	notBeforeDiff = regexp.MustCompile(`(?m)^[ -]|^\+.*\n`)
 	notAfterDiff  = regexp.MustCompile(`(?m)^[ +]|^-.*\n`)
 	svgText       = regexp.MustCompile(`<text[^>]*>(.*)</text>`)
+	gutter        = regexp.MustCompile(`^[ \d]+\|`)
 	svgTag        = regexp.MustCompile(`<.*?>`)
 )
 
@@ -134,14 +135,14 @@ func quotedBlocks(page, markdown string) []string {
 	return blocks
 }
 
-// screenshotLines returns the lines of output in a picture of a terminal, without the indentation
-// and the carets that only a terminal shows.
+// screenshotLines returns the lines of output in a picture of a terminal, without the gutter, the
+// ellipses and the carets that only a terminal shows.
 func screenshotLines(svg string) []string {
 	var lines []string
 
 	for _, match := range svgText.FindAllStringSubmatch(svg, -1) {
 		if line := svgTag.ReplaceAllString(match[1], ""); !strings.HasPrefix(line, "$ ") {
-			lines = append(lines, strings.TrimLeft(line, " ^"))
+			lines = append(lines, strings.Trim(gutter.ReplaceAllString(line, ""), " ^."))
 		}
 	}
 

@@ -54,6 +54,9 @@ func run(version string, args []string, stdout, stderr io.Writer) (int, error) {
 	case "render":
 		return runRender(args[1:], stdout, stderr)
 
+	case "modules":
+		return runModules(args[1:], stdout, stderr)
+
 	case "help", "-h", "-help", "--help":
 		return exitOK, flag.ErrHelp
 
@@ -62,7 +65,7 @@ func run(version string, args []string, stdout, stderr io.Writer) (int, error) {
 		return exitOK, err
 
 	default:
-		commands := []string{"check", "render", "help", "version"}
+		commands := []string{"check", "render", "modules", "help", "version"}
 
 		return exitFailure, diag.Newf("There is no command %s.", quoteArgument(command)).
 			Suggest(command, commands).

@@ -13,6 +13,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/cli"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/acctest"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/fixture"
 )
 
@@ -24,7 +25,12 @@ func TestMain(m *testing.M) {
 
 func TestScripts(t *testing.T) {
 	testscript.Run(t, testscript.Params{
-		Dir:           "testdata",
+		Dir: "testdata",
+		Setup: func(env *testscript.Env) error {
+			env.Setenv("TERRAFORM", acctest.CLIPath())
+			return nil
+		},
+		Condition:     func(name string) (bool, error) { return name == "terraform" && acctest.CLIPath() != "", nil },
 		UpdateScripts: fixture.Updating(),
 		Cmds:          map[string]func(*testscript.TestScript, bool, []string){"status": status},
 	})

@@ -77,13 +77,8 @@ func writeJSON(w io.Writer, v value.Value) error {
 // jsonNumber converts a number for encoding/json. An integer keeps all of its digits.
 func jsonNumber(n value.Number) any { return json.Number(value.Display(n)) }
 
-// writeYAML writes a known value as YAML with sorted keys. It does not use the YAML library, which
+// yamlLines formats a known value as YAML with sorted keys. It does not use the YAML library, which
 // writes the lines of a string as they are.
-func writeYAML(w io.Writer, v value.Value) error {
-	_, err := fmt.Fprintln(w, strings.Join(yamlLines(v), "\n"))
-	return err
-}
-
 func yamlLines(v value.Value) []string {
 	if !isBlock(v) {
 		return []string{yamlScalar(v)}
@@ -152,6 +147,11 @@ var (
 func yamlString(s string) string {
 	if plainString.MatchString(s) && !yamlKeyword.MatchString(s) {
 		return s
+	}
+
+	// Single quotes spare sentences and expressions their backslashes.
+	if strings.Contains(s, `"`) && !strings.Contains(s, "'") && sanitize(s) == s {
+		return "'" + s + "'"
 	}
 
 	return escapeLogCommands(strconv.Quote(s)) // YAML has all of Go's escape sequences

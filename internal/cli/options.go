@@ -5,6 +5,7 @@ package cli
 
 import (
 	"flag"
+	"fmt"
 	"io"
 	"maps"
 	"path/filepath"
@@ -24,6 +25,7 @@ type options struct {
 
 	paths        []string
 	environments []string
+	caches       []string
 
 	// These are validated after parsing, because package flag would print an invalid value.
 	parameterArgs, moduleArgs []string
@@ -37,6 +39,7 @@ func (o *options) newFlagSet() *flag.FlagSet {
 	flags.Func("environment", "", appendTo(&o.environments))
 	flags.Func("parameter", "", appendTo(&o.parameterArgs))
 	flags.Func("module", "", appendTo(&o.moduleArgs))
+	flags.Func("module-cache", "", appendTo(&o.caches))
 	flags.Func("types", "", appendTo(&o.types))
 	flags.Func("exclude", "", appendTo(&o.exclude))
 	flags.Func("ignore", "", func(list string) error {
@@ -67,7 +70,7 @@ func (o *options) parse(flags *flag.FlagSet, args []string) error {
 	// Package flag stops at the first path.
 	for {
 		if err := flags.Parse(args); err != nil {
-			return err
+			return fmt.Errorf("%w. Run terraform-provider-paramresolver help for the options", err)
 		}
 
 		if flags.NArg() == 0 {
@@ -110,7 +113,12 @@ func (o *options) load(stderr io.Writer) (*workspace.Workspace, *reader, error) 
 	}
 
 	// A directory of types is usually a clone of a catalog, whose packs are not the user's either.
-	r, err := readPaths(o.paths, slices.Concat(o.exclude, o.types), stderr)
+	r, err := readPaths(unifySpelling(o.paths), slices.Concat(o.exclude, o.types), stderr)
+	if err != nil {
+		return nil, nil, err
+	}
+
+	cache, err := openModuleCache(o.caches, r.note)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -120,6 +128,8 @@ func (o *options) load(stderr io.Writer) (*workspace.Workspace, *reader, error) 
 		OmitSecure:      true,
 		Modules:         modules,
 		OptionalModules: optional,
+		FindModule:      cache.find,
+		Named:           r.named,
 		Types:           types,
 		Open:            r.open,
 	})

@@ -125,3 +125,35 @@ func isDirectory(name string) bool {
 	info, err := os.Stat(name)
 	return err == nil && info.IsDir()
 }
+
+func isSameFile(a, b string) bool {
+	first, firstErr := os.Stat(a)
+	second, secondErr := os.Stat(b)
+
+	return errors.Join(firstErr, secondErr) == nil && os.SameFile(first, second)
+}
+
+// unifySpelling returns paths in a form in which their directories can be compared, which decides
+// what is beside or nearest to what. If several paths lead to the files, they all become relative
+// to the working directory, with the links in their directories resolved.
+func unifySpelling(paths []string) []string {
+	working, err := realPath(".")
+	if err != nil || len(paths) == 1 {
+		return paths
+	}
+
+	unified := slices.Clone(paths)
+
+	for i, name := range paths {
+		directory, base := filepath.Split(name)
+		if isDirectory(name) {
+			directory, base = name, ""
+		}
+
+		if target, err := realPath(directory); err == nil {
+			unified[i] = filepath.Join(relativePath(working, target), base)
+		}
+	}
+
+	return unified
+}

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/schema"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
@@ -36,4 +37,26 @@ func (in *Input) Validate(v value.Value) []schema.Violation {
 		isAccepted := func(violation schema.Violation) bool { return !violation.IsRejected() }
 		return slices.DeleteFunc(in.schema.Validate(v, schema.NullIsAbsent), isAccepted)
 	}
+}
+
+// KnowsTypeOf reports whether the files of the module define the type of every part of v. If they
+// do not, [Input.Validate] accepts those parts unseen.
+func (in *Input) KnowsTypeOf(v value.Value) bool {
+	return knowsTypeOf(in.schema, source.Node{Value: v})
+}
+
+func knowsTypeOf(s *schema.Schema, n source.Node) bool {
+	if s == nil {
+		return true
+	}
+
+	for key, element := range n.Fields() {
+		if declared, _ := s.Element(key); !knowsTypeOf(declared, element) {
+			return false
+		}
+	}
+
+	isUndefined := func(item source.Node) bool { return !knowsTypeOf(s.Items, item) }
+
+	return !s.Undefined && !slices.ContainsFunc(n.Items(), isUndefined)
 }

@@ -4,11 +4,9 @@
 package render
 
 import (
-	"cmp"
 	"errors"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/matrix"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/module"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/workspace"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
@@ -52,42 +50,15 @@ func (c call) problem(d *diag.Diagnostic) workspace.Problem {
 	return p
 }
 
-// moduleCall returns an element of [Result.Calls], and records its problems.
-func (d *deployment) moduleCall(r *resource) value.Value {
-	c, recipe := d.newCall(r), r.recipe
+// checkCall records the problems of a call.
+func (d *deployment) checkCall(c call) {
+	arguments, errs := c.resolve(withExampleHash)
 
-	resolved, errs := c.resolve(showResult)
-	for _, diagnostic := range append(errs, c.validate()...) {
+	for _, diagnostic := range append(errs, c.validate(arguments)...) {
 		d.problems = append(d.problems, c.problem(diagnostic))
 	}
 
-	if recipe.Kind == module.Terraform {
-		resolved = module.EvaluateTemplates(resolved)
-	}
-
-	var condition, loop value.Value = value.Null{}, value.Null{}
-	if value.IsDeferred(r.Condition) {
-		condition = r.Condition
-	}
-
-	if r.Loop != nil {
-		loop = r.Loop
-	}
-
-	names, reasons := unresolvedParameters(c.written.Value, resolved)
-
-	return source.Flatten(value.Map{
-		"condition":  condition,
-		"loop":       loop,
-		"pack":       value.String(recipe.Pack.Name),
-		"name":       cmp.Or[value.Value](r.Body().Get("name").Value, value.Null{}),
-		"type":       value.String(r.typeName()),
-		"kind":       cmp.Or[value.Value](recipe.Definition.Get("kind").Value, value.Null{}),
-		"source":     cmp.Or[value.Value](recipe.Definition.Get("source").Value, value.Null{}),
-		"parameters": resolved,
-		"unresolved": names,
-		"reasons":    reasons,
-	})
+	d.omissions = append(d.omissions, UntypedInputs(c.recipe.Module, c.own)...)
 }
 
 // A presenter returns the value that takes the place of an expression, given its result.
@@ -158,30 +129,4 @@ func showResult(e paramresolver.Expression, result value.Value) value.Value {
 	}
 
 	return matrix.Placeholder(e.Source, result)
-}
-
-// unresolvedParameters returns the sorted names of the parameters that only a deployment completes,
-// and an object with the reason for each. Its arguments are the parameters before and after they
-// were flattened and resolved.
-func unresolvedParameters(written, resolved value.Value) (names, reasons value.Value) {
-	before, after := source.Node{Value: written}, value.MapOf(resolved)
-	list, explanations := value.List{}, value.Map{}
-
-	for _, name := range after.Keys() {
-		causes := value.List{after[name]}
-
-		parameter := before.Get(name)
-		hasDeferredKey := !parameter.Exists() || value.Contains(parameter.Value, value.IsOpen)
-
-		if hasDeferredKey || parameter.Override != nil {
-			causes = append(causes, value.Lookup(written, name))
-		}
-
-		if value.HasDeferred(causes) {
-			list = append(list, value.String(name))
-			explanations[name] = value.String(explain(causes))
-		}
-	}
-
-	return list, explanations
 }

@@ -22,13 +22,12 @@ import (
 // This file validates a call against its module. It leaves out whatever does not depend on the
 // resource, which package lint reports once, at the recipe.
 
-// validate returns the reasons for which the module rejects the call.
-func (c call) validate() diag.Diagnostics {
+// validate returns the reasons for which the module rejects the resolved parameters.
+func (c call) validate(arguments value.Value) diag.Diagnostics {
 	if c.recipe.Module == nil && c.recipe.Kind != module.Terraform {
 		return nil
 	}
 
-	arguments, _ := c.resolve(withExampleHash) // the caller has the errors
 	diags := slices.Concat(c.validateRequired(), c.validateContext())
 
 	for name, written := range c.written.Fields() {

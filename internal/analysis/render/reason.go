@@ -28,8 +28,10 @@ const (
 	errNoApplication explanation = `The value depends on the application. Pass its ID as the parameter "application".`
 	errNoProviders   explanation = "The value depends on the providers of the environment. " +
 		"Set the providers in the environment, and pass its file."
-	errNoManifest explanation = "The value depends on the schema of a resource type. Pass the manifest of the type."
-	errExisting   explanation = "The value is unknown until deployment, " +
+	errNoManifest     explanation = "The value depends on the schema of a resource type. Pass the manifest of the type."
+	errSensitive      explanation = "The value contains a sensitive property, so it is not shown."
+	errMayBeSensitive explanation = "The value may be sensitive. Pass the manifest of the type."
+	errExisting       explanation = "The value is unknown until deployment, " +
 		"because it depends on a resource that these files do not deploy."
 )
 

@@ -33,8 +33,9 @@ type resource struct {
 	stored value.Value // caches [resource.storedProperties]
 
 	// These are set if the resource needs a recipe. See [deployment.findRecipe].
-	target target
-	recipe *workspace.Recipe
+	target        target
+	recipe        *workspace.Recipe
+	missingRecipe string // why the files have no recipe, if that is no error
 }
 
 // evaluate returns the resource for an instance. In a cycle of references, it returns a resource
@@ -143,7 +144,7 @@ func (r *resource) properties() value.Value {
 
 	// Without a schema, any property may have a default.
 	if r.schema == nil && value.IsKnown(written) {
-		return r.openObjectAt("properties", errNoManifest).With(value.MapOf(written))
+		return r.openProperties(errNoManifest).With(value.MapOf(written))
 	}
 
 	return r.schema.ApplyDefaults(written, schema.NullIsValue)
@@ -154,9 +155,9 @@ func (r *resource) deferredAt(path string, reason error) *value.Deferred {
 	return &value.Deferred{Source: "${" + r.Address + "." + path + "}", Reason: reason}
 }
 
-// openObjectAt returns an object that has whatever a deployment puts at a path of the resource.
-func (r *resource) openObjectAt(path string, reason error) value.Object {
-	return source.OpenObject(r.deferredAt(path, reason))
+// openProperties returns an object that has whatever properties a deployment gives the resource.
+func (r *resource) openProperties(reason error) value.Object {
+	return source.OpenObject(r.deferredAt("properties", reason))
 }
 
 // with returns an object with the given elements, and any other value unchanged.

@@ -32,6 +32,62 @@ func (c call) isSensitivePath(path *paramresolver.Path) bool {
 	return path.Property != "" && path.Connection == "" && c.mayBeSensitive(c.propertyPath(path))
 }
 
+// showMasked is the [presenter] that hides sensitive properties.
+func (c call) showMasked(e paramresolver.Expression, result value.Value) value.Value {
+	branches := paramresolver.Select(e.Root, c.resolver.Read)
+
+	// With several branches, the result is deferred and has no source code.
+	if path, ok := branches[0].(*paramresolver.Path); ok && len(branches) == 1 && c.isSensitivePath(path) {
+		result = c.mask(c.propertyPath(path), source.Flatten(result))
+	}
+
+	return showResult(e, result)
+}
+
+// mask returns the flattened value at a path of the properties, with a placeholder for each part
+// that may be secret.
+func (r *resource) mask(path *value.Path, v value.Value) value.Value {
+	placeholder := func(path *value.Path, reason error) value.Value {
+		return r.deferredAt(value.PathOf("properties").Join(path).String(), reason)
+	}
+
+	s, n := r.schema.At(path), source.Node{Value: v}
+
+	switch {
+	case value.IsNull(v) || !r.mayBeSensitive(path):
+		return v
+	case r.schema == nil:
+		return placeholder(path, errMayBeSensitive)
+
+	// The source code of a deferred value may contain the secret.
+	case s.Sensitive || value.IsDeferred(v):
+		return placeholder(path, errSensitive)
+
+	case n.IsArray():
+		items := value.List{}
+		for i, item := range n.Items() {
+			items = append(items, r.mask(path.Item(i), item.Value))
+		}
+
+		return items
+
+	case n.IsObject():
+		elements := value.MapOf(v)
+		for key, element := range elements {
+			if _, isDeclared := s.Element(key); isDeclared || value.IsWhollyKnown(element) {
+				elements[key] = r.mask(path.Child(key), element)
+			} else {
+				elements[key] = placeholder(path, errSensitive) // a spread, which may set any property
+			}
+		}
+
+		return elements
+
+	default:
+		return placeholder(path, errSensitive)
+	}
+}
+
 // markSensitiveLines marks the problems that are on a line with a sensitive value.
 func (d *deployment) markSensitiveLines() {
 	if len(d.problems) == 0 {

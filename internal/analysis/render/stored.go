@@ -116,7 +116,7 @@ func (r *resource) existingProperties() value.Value {
 		}
 	}
 
-	return r.openObjectAt("properties", errExisting).With(declared)
+	return r.openProperties(errExisting).With(declared)
 }
 
 // untypedProperties returns the stored properties of a resource without a manifest, any of whose
@@ -136,7 +136,7 @@ func (r *resource) untypedProperties(properties value.Value) value.Value {
 		}
 	}
 
-	return r.openObjectAt("properties", eval.ErrDeployTime).With(stored)
+	return r.openProperties(eval.ErrDeployTime).With(stored)
 }
 
 func (r *resource) typedProperties(properties value.Value) value.Value {
@@ -156,10 +156,10 @@ func (r *resource) typedProperties(properties value.Value) value.Value {
 	}
 
 	if value.IsOpen(properties) || r.schema.Additional != nil {
-		return r.openObjectAt("properties", eval.ErrDeployTime).With(stored)
+		return r.openProperties(eval.ErrDeployTime).With(stored)
 	}
 
-	return r.openObjectAt("properties", eval.ErrOptionalKeys).With(stored)
+	return r.openProperties(eval.ErrOptionalKeys).With(stored)
 }
 
 // storedProperty returns a declared property, given its value before the recipe runs, or nil.

@@ -26,7 +26,8 @@ type Registry struct {
 // NewRegistry indexes the types of the given manifests. It returns their diagnostics, and one for
 // each type that has different definitions in one directory.
 //
-// The fallbacks supply the types that no earlier manifest defines. Their problems are not reported.
+// The fallbacks supply the types that no earlier manifest defines. Their problems are not reported,
+// so a type that could not be read is left out.
 func NewRegistry(manifests []*Manifest, fallbacks ...*Manifest) (Registry, diag.Diagnostics) {
 	type location struct{ name, directory string }
 
@@ -52,7 +53,7 @@ func NewRegistry(manifests []*Manifest, fallbacks ...*Manifest) (Registry, diag.
 
 	for _, manifest := range fallbacks {
 		for _, t := range manifest.Types {
-			if !r.Has(t.Name) {
+			if !r.Has(t.Name) && len(t.Versions) > 0 {
 				register(&r, t)
 			}
 		}

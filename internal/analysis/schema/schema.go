@@ -47,6 +47,9 @@ type Schema struct {
 	// Default is the declared default, or nil.
 	Default value.Value
 
+	// Undefined reports whether the schema stands in for a type that the files do not define.
+	Undefined bool
+
 	Nullable  bool
 	ReadOnly  bool // set by the recipe, not by the developer
 	Sensitive bool // x-radius-sensitive

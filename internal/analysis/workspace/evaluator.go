@@ -25,7 +25,7 @@ var bicepAdvice = map[string]string{
 // EvalConfig returns the configuration for evaluating the file of an entrypoint.
 func (w *Workspace) EvalConfig(entrypoint *Entrypoint) eval.Config {
 	config := w.evalConfig()
-	config.Parameters, config.Arguments = w.Parameters, entrypoint.Arguments
+	config.Parameters, config.Arguments, config.Secure = w.Parameters, entrypoint.Arguments, w.secure
 
 	return config
 }

@@ -39,15 +39,18 @@ func (l *loader) loadManifests(files, fallbacks []*source.File) {
 			l.brokenManifests = append(l.brokenManifests, owner)
 		}
 	}
+}
 
+// linkTypes finds the type of each recipe.
+func (l *loader) linkTypes() {
 	for _, pack := range l.Packs {
 		for _, recipe := range pack.Recipes {
-			if t := types.Find(recipe.Type, recipe.Definition.Range.File); t != nil {
+			if t := l.Types.Find(recipe.Type, recipe.Definition.Range.File); t != nil {
 				recipe.ResourceType = t.Name
 			}
 
 			// Definitions in different directories conflict only for a file that is equally near to both.
-			if tie := types.Tie(recipe.Type, recipe.Definition.Range.File); tie != nil {
+			if tie := l.Types.Tie(recipe.Type, recipe.Definition.Range.File); tie != nil {
 				l.report(recipe.Owner, tie)
 			}
 		}
@@ -62,6 +65,9 @@ func parseManifests(files []*source.File) []*resourcetype.Manifest {
 
 	return manifests
 }
+
+// HasManifests reports whether the files have a manifest, apart from [Options.Types].
+func (w *Workspace) HasManifests() bool { return len(w.typeOwners) > 0 }
 
 // TypeOwners returns the owners that a lookup in [Workspace.Types] uses, given its result. Unless
 // that is one of the workspace's own types, a broken manifest or a type with an invalid name may

@@ -175,7 +175,7 @@ func (d *decoder) decode(n ast.Node) source.Node {
 
 	case *ast.MappingNode:
 		// The token of a block mapping is its first colon.
-		if !n.IsFlowStyle && len(n.Values) > 0 {
+		if !n.IsFlowStyle {
 			rng = d.rangeOf(n.Values[0].Key.GetToken())
 		}
 

@@ -20,11 +20,8 @@ type CLI struct {
 	Version string
 }
 
-// FindCLI returns the CLI that TF_ACC_TERRAFORM_PATH names, or else one from the PATH. It skips the
-// test if there is none.
-func FindCLI(t *testing.T) CLI {
-	t.Helper()
-
+// CLIPath returns the CLI that TF_ACC_TERRAFORM_PATH names, or else one from the PATH, or else "".
+func CLIPath() string {
 	path := os.Getenv("TF_ACC_TERRAFORM_PATH")
 	for _, name := range []string{"terraform", "tofu"} {
 		if path == "" {
@@ -32,11 +29,18 @@ func FindCLI(t *testing.T) CLI {
 		}
 	}
 
+	return path
+}
+
+// FindCLI returns the CLI at [CLIPath]. It skips the test if there is none.
+func FindCLI(t *testing.T) CLI {
+	t.Helper()
+
+	path := CLIPath()
 	if path == "" {
 		t.Skip("There is neither Terraform nor OpenTofu on the PATH. `make test` builds one.")
 	}
 
-	//nolint:gosec // Whoever runs the tests chooses the CLI.
 	version, err := exec.CommandContext(t.Context(), path, "version").Output()
 	if err != nil {
 		t.Fatal(err)

@@ -50,6 +50,9 @@ type Config struct {
 	// values.
 	OmitSecure bool
 
+	// Secure names the parameters that count as @secure() although this file does not mark them.
+	Secure map[string]bool
+
 	// Resource returns what a reference to a resource evaluates to, or nil if nothing but its name
 	// is known.
 	Resource func(*Instance) value.Value
@@ -75,6 +78,9 @@ type Files interface {
 
 	// Parse returns the syntax tree of a file, and the same one each time.
 	Parse(*source.File) *syntax.File
+
+	// ParseYAML returns the only document of a YAML file, or the zero node if it has errors.
+	ParseYAML(*source.File) source.Node
 }
 
 // An Inspection is an operation whose result depends on the contents of a string.
@@ -106,6 +112,9 @@ type Evaluator struct {
 	values    map[syntax.Node]source.Node // the parameters, initializers and references that have been evaluated
 	schemas   map[syntax.Type]*schema.Schema
 	active    map[syntax.Node]bool // the initializers and functions being evaluated
+
+	// inherited is the object of the values that a parameter file inherits, once they are known.
+	inherited source.Node
 
 	// imported is shared by the evaluators of all files that one file imports.
 	imported map[*syntax.File]*Evaluator
@@ -140,7 +149,7 @@ func (e *Evaluator) Eval(expr syntax.Expr) source.Node { return (&scope{Evaluato
 func (e *Evaluator) child(file *syntax.File) *Evaluator {
 	config := e.config
 	config.Parameters, config.Arguments, config.Implicit = nil, source.Node{}, nil
-	config.IgnoreDefaults, config.Resource = false, nil
+	config.IgnoreDefaults, config.Resource, config.Secure = false, nil, nil
 
 	child := newEvaluator(file, config, e.budget)
 	child.imported = e.imported

@@ -173,3 +173,5 @@ func FuzzEval(f *testing.F) {
 		}
 	})
 }
+
+func (fileSet) ParseYAML(*source.File) source.Node { return source.Node{} }

@@ -98,6 +98,12 @@ func (s *scope) evalLoad(call *syntax.Call) (source.Node, error) {
 		}
 	}
 
+	if call.Name == "loadYamlContent" && len(call.Args) == 1 {
+		if document := s.config.Files.ParseYAML(file); document.Exists() {
+			return document, nil
+		}
+	}
+
 	return source.Node{}, s.errorf(ErrSkipped, call,
 		"The result of %s is not evaluated, so it is not checked.", call.Name)
 }

@@ -31,6 +31,10 @@ func (s *scope) evalIdent(ident *syntax.Ident) (source.Node, error) {
 		return local, nil
 	}
 
+	if inherited := s.lookupInherited(ident.Name); inherited.Exists() {
+		return inherited, nil
+	}
+
 	if !s.isDeclared(ident) {
 		return source.Node{}, s.undeclared(ident, fmt.Sprintf("For a string, add single quotes: '%s'.", ident.Name))
 	}
@@ -39,7 +43,8 @@ func (s *scope) evalIdent(ident *syntax.Ident) (source.Node, error) {
 }
 
 func (s *scope) isDeclared(ident *syntax.Ident) bool {
-	return s.locals[ident.Name].Exists() || s.file.Lookup(ident.Name) != nil || slices.Contains(namespaces, ident.Name)
+	return s.locals[ident.Name].Exists() || s.file.Lookup(ident.Name) != nil ||
+		s.lookupInherited(ident.Name).Exists() || slices.Contains(namespaces, ident.Name)
 }
 
 // undeclared returns the error for an undeclared name. It includes the advice unless a declared

@@ -15,33 +15,6 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
-// Arguments returns an object with the values that a .bicepparam file assigns, for use as
-// [Config.Arguments].
-func (e *Evaluator) Arguments() source.Node {
-	arguments := source.NewObject()
-
-	// A statement with a syntax error may have been meant to assign any parameter.
-	if e.file.Extends || len(e.file.Errors) > 0 {
-		arguments.Spread(nodeOf(&value.Deferred{Reason: ErrUnsupported}))
-	}
-
-	for _, decl := range e.file.Decls {
-		switch decl := decl.(type) {
-		case *syntax.Param:
-			if decl.Default != nil {
-				argument := (&scope{Evaluator: e, suppliesParameter: true}).result(decl.Default)
-				argument.Key = decl.Range()
-				arguments.Fields[decl.Symbol()] = argument
-			}
-
-		case *syntax.BadDecl:
-			arguments.Fields[decl.Symbol()] = nodeOf(&value.Deferred{Reason: decl.Err})
-		}
-	}
-
-	return source.Node{Value: arguments, Range: e.file.Source.Range(0, len(e.file.Source.Text))}
-}
-
 // Errors returns the syntax errors of the file, and an error for each value that is passed for a
 // parameter and does not match its declaration.
 func (e *Evaluator) Errors() diag.Diagnostics {
@@ -74,7 +47,7 @@ func (e *Evaluator) evalParam(param *syntax.Param) (source.Node, error) {
 	declared := e.ParamSchema(param, &schema.Schema{})
 	n := e.bindParam(param, declared)
 
-	isSecret := e.config.OmitSecure && declared.Sensitive
+	isSecret := e.config.OmitSecure && (declared.Sensitive || e.config.Secure[param.Symbol()])
 	if isSecret && !value.IsBlank(n.Value) && Diagnostic(n.Value) == nil {
 		n = deferredParam(param, declared, &SecureParameterError{param.Symbol()})
 	}
@@ -100,7 +73,7 @@ func (e *Evaluator) bindParam(param *syntax.Param, declared *schema.Schema) sour
 	case e.config.IgnoreDefaults:
 		return unset
 	case param.Default != nil:
-		return (&scope{Evaluator: e, suppliesParameter: true}).value(param.Default)
+		return e.defaultValue(param, declared)
 	case declared.Nullable:
 		return nodeOf(value.Null{})
 	case e.call != nil: // no user can pass it, and Bicep rejects the call
@@ -108,6 +81,17 @@ func (e *Evaluator) bindParam(param *syntax.Param, declared *schema.Schema) sour
 	default:
 		return unset
 	}
+}
+
+// defaultValue evaluates and validates the default of a parameter. A blank one is a placeholder,
+// which deployments are expected to replace.
+func (e *Evaluator) defaultValue(param *syntax.Param, declared *schema.Schema) source.Node {
+	n := (&scope{Evaluator: e, suppliesParameter: true}).value(param.Default)
+	if value.IsBlank(n.Value) || e.budget.spendUnfolded(param, readCost, n) != nil {
+		return n
+	}
+
+	return validateParam(param, declared, n)
 }
 
 // passedValue returns the value that is passed for a parameter, which is null if there is none.
@@ -123,8 +107,7 @@ func (e *Evaluator) passedValue(name string) source.Node {
 	return nodeOf(value.Lookup(e.config.Arguments.Value, name))
 }
 
-// accept converts a passed value to the declared type. If it does not match, the result is deferred
-// with a diagnostic.
+// accept converts a passed value to the declared type.
 func (e *Evaluator) accept(param *syntax.Param, declared *schema.Schema, passed source.Node) source.Node {
 	if deferred, ok := passed.Value.(*value.Deferred); ok && deferred.Source == "" {
 		return deferredParam(param, declared, deferred.Reason)
@@ -136,6 +119,12 @@ func (e *Evaluator) accept(param *syntax.Param, declared *schema.Schema, passed 
 
 	passed.Origin.Parameter = true
 
+	return validateParam(param, declared, passed)
+}
+
+// validateParam returns the value of a parameter if it matches the declaration, and otherwise defers
+// it with a diagnostic.
+func validateParam(param *syntax.Param, declared *schema.Schema, passed source.Node) source.Node {
 	violations := declared.Validate(passed.Value, schema.NullIsAbsent)
 
 	i := slices.IndexFunc(violations, schema.Violation.IsRejected)

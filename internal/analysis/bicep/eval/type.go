@@ -34,7 +34,7 @@ func (e *Evaluator) schemaOf(member syntax.TypeMember, fallback *schema.Schema) 
 
 	b := &schemaBuilder{
 		Schema:   schema.NewARM(),
-		fallback: cmp.Or(fallback, &schema.Schema{Nullable: true}), // an undefined type may be nullable
+		fallback: cmp.Or(fallback, &schema.Schema{Undefined: true, Nullable: true}),
 		aliases:  map[*syntax.TypeDecl]bool{},
 	}
 
@@ -151,6 +151,9 @@ func (b *schemaBuilder) addNamed(e *Evaluator, name string) {
 	case isAlias && !b.aliases[alias]:
 		b.aliases[alias] = true
 		b.add(e, syntax.TypeMember{Decorators: alias.Decorators, Type: alias.Type})
+	case name == "any":
+		b.useFallback()
+		b.Undefined = false
 	case primitiveKinds[name] != value.KindAny:
 		b.SetKind(primitiveKinds[name])
 	default:

@@ -28,10 +28,10 @@ type File struct {
 	// as targetScope, are checked for syntax and then dropped.
 	Decls []Decl
 
-	// Using is the path in the using statement of a parameter file, and Extends reports whether the
-	// file inherits from another.
-	Using   Constant
-	Extends bool
+	// Using and Extends are the paths in those statements of a parameter file. UsingNone reports
+	// whether the file is only for others to extend.
+	Using, Extends Constant
+	UsingNone      bool
 
 	// Disabled maps a line number to the codes that #disable-next-line directives disable for it. A
 	// directive applies to the next line that has code on it.

@@ -297,12 +297,18 @@ func (p *parser) parseExtension() []Decl {
 		name = ident.Name
 	}
 
-	if literal, ok := operand.(*String); ok && keyword.is("using") {
-		path, _ := literal.Constant()
-		p.file.Using = Constant{Text: path, rng: literal.Range()}
+	var path Constant
+	if literal, ok := operand.(*String); ok {
+		path.Text, _ = literal.Constant()
+		path.rng = literal.Range()
 	}
 
-	p.file.Extends = p.file.Extends || keyword.is("extends")
+	switch {
+	case keyword.is("using"):
+		p.file.Using, p.file.UsingNone = path, name == "none"
+	case keyword.is("extends"):
+		p.file.Extends = path
+	}
 
 	if p.at("with") {
 		p.next()

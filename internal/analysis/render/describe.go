@@ -1,0 +1,145 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package render
+
+import (
+	"cmp"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/module"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/workspace"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+// This file turns a deployment into [Result.Calls].
+
+// describeAll returns the elements of [Result.Calls]. display is [Options.Display].
+func (d *deployment) describeAll(display bool) value.Map {
+	all := value.Map{}
+
+	for _, r := range d.resources {
+		switch {
+		case display && r.isShown():
+			all[r.Address] = d.describe(r, display).With(r.displayFields())
+		case r.recipe != nil:
+			all[r.Address] = d.describe(r, display)
+		case r.missingRecipe != "":
+			d.block(r.owner, r.typeErrorf(workspace.ErrNeedsInput, "%s", r.missingRecipe))
+		}
+	}
+
+	return all
+}
+
+// isShown reports whether the resource is one of Radius's that the deployment creates.
+func (r *resource) isShown() bool {
+	return (r.class == managed || r.class == legacy) && !r.Resource.Existing
+}
+
+func (d *deployment) describe(r *resource, display bool) value.Map {
+	null := value.Null{}
+	orNull := func(v value.Value) value.Value { return cmp.Or[value.Value](source.Flatten(v), null) }
+
+	fields := value.Map{
+		"type": value.String(r.typeName()), "name": orNull(r.Body().Get("name").Value),
+		"condition": null, "loop": orNull(r.Loop),
+		"pack": null, "kind": null, "source": null,
+		"parameters": null, "unresolved": value.List{}, "reasons": value.Map{},
+	}
+
+	if value.IsDeferred(r.Condition) {
+		fields["condition"] = r.Condition
+	}
+
+	if r.recipe == nil {
+		return fields
+	}
+
+	c, present := d.newCall(r), showResult
+	if display {
+		present = c.showMasked
+	}
+
+	parameters, _ := c.resolve(present) // checkCall has reported the errors
+	if r.recipe.Kind == module.Terraform {
+		parameters = module.EvaluateTemplates(parameters)
+	}
+
+	fields["pack"] = value.String(r.recipe.Pack.Name)
+	fields["kind"] = orNull(r.recipe.Definition.Get("kind").Value)
+	fields["source"] = orNull(r.recipe.Definition.Get("source").Value)
+	fields["parameters"] = source.Flatten(parameters)
+	fields["unresolved"], fields["reasons"] = unresolvedParameters(c.written.Value, parameters)
+
+	return fields
+}
+
+// displayFields returns the keys that only [Options.Display] adds.
+func (r *resource) displayFields() value.Map {
+	var (
+		properties value.Value = value.Null{}
+		notes      value.List
+	)
+
+	note := func(text string) { notes = append(notes, value.String(text)) }
+
+	switch {
+	case r.class == legacy:
+		note("The older types Applications.* are not rendered.")
+	case r.schema == nil:
+		note("The properties are withheld, because only the manifest of the type says which are secret.")
+	default:
+		written := source.Flatten(r.Body().Get("properties").Value)
+		properties = r.mask(nil, overlay(source.Flatten(r.properties()), written))
+	}
+
+	switch {
+	case r.missingRecipe != "":
+		note(r.missingRecipe)
+	case r.isManual():
+		note("The type is provisioned manually, so no recipe runs.")
+	case r.target.environment != nil && r.target.environment.IsSimulated():
+		note("The environment is simulated, so no recipe runs.")
+	}
+
+	return value.Map{"properties": properties, "notes": notes}
+}
+
+// overlay returns the properties with their defaults, but with the written value wherever a deferred
+// spread may replace one. Otherwise, changing that value would not change the result.
+func overlay(withDefaults, written value.Value) value.Value {
+	return value.Transform(withDefaults, func(path *value.Path, leaf value.Value) value.Value {
+		if value.IsDeferred(leaf) {
+			return source.Node{Value: written}.At(path).Value
+		}
+
+		return nil
+	})
+}
+
+// unresolvedParameters returns the sorted names of the parameters that only a deployment completes,
+// and an object with the reason for each. Its arguments are the parameters before and after they
+// were flattened and resolved.
+func unresolvedParameters(written, resolved value.Value) (names, reasons value.Value) {
+	before, after := source.Node{Value: written}, value.MapOf(resolved)
+	list, explanations := value.List{}, value.Map{}
+
+	for _, name := range after.Keys() {
+		causes := value.List{after[name]}
+
+		parameter := before.Get(name)
+		hasDeferredKey := !parameter.Exists() || value.Contains(parameter.Value, value.IsOpen)
+
+		if hasDeferredKey || parameter.Override != nil {
+			causes = append(causes, value.Lookup(written, name))
+		}
+
+		if value.HasDeferred(causes) {
+			list = append(list, value.String(name))
+			explanations[name] = value.String(explain(causes))
+		}
+	}
+
+	return list, explanations
+}

@@ -1,0 +1,91 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package cli
+
+import (
+	"crypto/sha256"
+	_ "embed"
+	"fmt"
+	"io"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"text/template"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/module"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+)
+
+// The commands download nothing. Instead, the command "modules" prints a script that lets Bicep and
+// Terraform do so, with the user's credentials, and a [moduleCache] reads what they leave on disk.
+
+//go:embed download.sh.tmpl
+var downloadScript string
+
+// A download is a published module.
+type download struct {
+	Key             string // its name in the stub that refers to it
+	Source, Version string
+}
+
+// plainSource matches the sources that need no escaping in a shell, in Bicep or in HCL, and that are
+// not local paths. The files may come from a pull request, so the script contains no others.
+var plainSource = regexp.MustCompile(`^\w[\w.:/@?=&%+~-]*$`)
+
+// runModules runs the modules command.
+func runModules(args []string, stdout, stderr io.Writer) (int, error) {
+	var opts options
+
+	if err := opts.parse(opts.newFlagSet(), args); err != nil {
+		return exitFailure, err
+	}
+
+	ws, r, err := opts.load(stderr)
+	if err != nil {
+		return exitFailure, err
+	}
+
+	downloads := map[module.Language][]download{}
+
+	for _, pack := range ws.Packs {
+		for _, recipe := range pack.Recipes {
+			switch d, ok := newDownload(recipe.Kind, recipe.Source); {
+			case recipe.Module != nil || slices.Contains(downloads[recipe.Kind], d):
+			case ok:
+				downloads[recipe.Kind] = append(downloads[recipe.Kind], d)
+			default:
+				r.note(fmt.Sprintf("%s: The module of this recipe is left out, "+
+					"because its kind or its source is not known or not supported.", recipe.Definition.Key))
+			}
+		}
+	}
+
+	if len(downloads) == 0 {
+		return exitFailure, diag.Newf("There is no module to download. Pass the file of a recipe pack, " +
+			"and fix the errors that check reports.")
+	}
+
+	data := struct{ Bicep, Terraform []download }{downloads[module.Bicep], downloads[module.Terraform]}
+
+	return exitOK, template.Must(template.New("").Parse(downloadScript)).Execute(stdout, data)
+}
+
+// newDownload returns the download for the source of a recipe, and reports whether there can be
+// one. It splits off the version as Radius does in pkg/recipes/configloader/environment.go.
+func newDownload(language module.Language, source string) (download, bool) {
+	sum := sha256.Sum256([]byte(source))
+	d := download{Key: fmt.Sprintf("recipe_%x", sum[:6]), Source: source}
+
+	if language == module.Bicep {
+		d.Source, d.Version = strings.TrimPrefix(source, "https://"), "latest"
+	}
+
+	directory, base := path.Split(d.Source)
+	if name, version, ok := strings.Cut(base, ":"); ok && directory != "" && !strings.Contains(directory, "://") {
+		d.Source, d.Version = directory+name, version
+	}
+
+	return d, plainSource.MatchString(source) && (language == module.Bicep || language == module.Terraform)
+}

@@ -1,0 +1,136 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package cli
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/lint"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/render"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
+)
+
+// summarize says what was checked in a number of files, and how many findings there are.
+func summarize(files int, report lint.Report) string {
+	var checked []string
+
+	for _, c := range []count{
+		{report.Recipes, "recipe"}, {report.Environments, "environment"}, {report.Resources, "resource"},
+	} {
+		if c.number > 0 {
+			checked = append(checked, c.String())
+		}
+	}
+
+	summary := "Checked " + count{files, "file"}.String()
+	if len(checked) > 0 {
+		summary += " with " + diag.List(checked, "and")
+	}
+
+	errs := len(report.Findings.Errors())
+
+	return fmt.Sprintf("%s: %s, %s.", summary, count{errs, "error"}, count{len(report.Findings) - errs, "warning"})
+}
+
+// A count is a number of things, such as "2 recipes".
+type count struct {
+	number int
+	noun   string
+}
+
+func (c count) String() string {
+	if c.number == 1 {
+		return "1 " + c.noun
+	}
+
+	return fmt.Sprintf("%d %ss", c.number, c.noun)
+}
+
+// omissionTexts has, for each kind of omission, the phrases for one and for several names, and how
+// to supply what is missing.
+var omissionTexts = map[render.OmissionKind]struct{ one, several, advice string }{
+	render.NoManifest: {
+		"the properties of", "the properties of",
+		"Pass manifests with -types. Radius's own are in https://github.com/radius-project/resource-types-contrib.",
+	},
+	render.NoRecipe: {
+		"the recipe for", "the recipes for",
+		"Add the file of one recipe pack, or of your environment and its packs, to the paths. " +
+			"Radius's own are in recipe-packs/ of resource-types-contrib.",
+	},
+	render.NoPack: {
+		"the recipe pack", "the recipe packs",
+		"The files declare no such pack. Add its file to the paths.",
+	},
+	render.NoEnvironment: {
+		"the environment", "the environments",
+		"The files declare no such environment. Correct the name, or add its file to the paths.",
+	},
+	render.NoModule: {
+		"the module", "the modules",
+		`Run the script that the command "modules" prints and pass -module-cache, or pass -module SOURCE=PATH.`,
+	},
+	render.NoInputType: {
+		"the module input", "the module inputs",
+		"The module's Bicep file does not define the type. Pass its compiled main.json.",
+	},
+	render.LegacyType: {
+		"the resources of", "the resources of",
+		"The older types Applications.* are not supported.",
+	},
+	render.NotEvaluated: {
+		"code in", "code in",
+		"The findings of the rule not-evaluated say what to pass.",
+	},
+}
+
+// maxNames is the number of names that the summary lists for each kind of omission.
+const maxNames = 3
+
+// summarizeOmissions returns a line for each kind of omission: what is missing, and how to supply it.
+func summarizeOmissions(omissions []render.Omission) []string {
+	byKind := map[render.OmissionKind][]string{}
+	for _, o := range omissions {
+		byKind[o.Kind] = append(byKind[o.Kind], diag.Quote(o.Name))
+	}
+
+	var lines []string
+
+	for _, kind := range slices.Sorted(maps.Keys(byKind)) {
+		names, text := slices.Compact(slices.Sorted(slices.Values(byKind[kind]))), omissionTexts[kind]
+
+		subject := text.several
+		if len(names) == 1 {
+			subject = text.one
+		}
+
+		if len(names) > maxNames {
+			names = append(names[:maxNames], fmt.Sprintf("%d more", len(names)-maxNames))
+		}
+
+		lines = append(lines, fmt.Sprintf("%s %s. %s", subject, diag.List(names, "and"), text.advice))
+	}
+
+	return lines
+}
+
+// omissionList returns the omissions as they appear in JSON.
+func omissionList(omissions []render.Omission) value.List {
+	list := make(value.List, len(omissions))
+
+	for i, o := range omissions {
+		list[i] = value.Map{
+			"kind":    value.String(o.Kind),
+			"name":    value.String(o.Name),
+			"file":    value.String(o.Range.File),
+			"line":    value.Int(int64(o.Range.Start.Line)),
+			"message": value.String("Not checked: " + summarizeOmissions(omissions[i : i+1])[0]),
+		}
+	}
+
+	return list
+}
