@@ -4,6 +4,7 @@
 package diag_test
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 
@@ -67,4 +68,15 @@ func TestSorted(t *testing.T) {
 			t.Errorf("SortedUnique() differs (-want +got):\n%s", diff)
 		}
 	})
+}
+
+func TestSeverities(t *testing.T) {
+	diags := diag.Diagnostics{{Severity: diag.Warning}, {Severity: diag.Error}}
+	if diags[:1].HasErrors() || !diags.HasErrors() || !slices.Equal(diags.Errors(), diags[1:]) {
+		t.Error("want only the second diagnostic to count as an error")
+	}
+
+	if got, want := fmt.Sprint(diag.Warning, diag.Error), "warning error"; got != want {
+		t.Errorf("names = %q, want %q", got, want)
+	}
 }

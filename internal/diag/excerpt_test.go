@@ -22,6 +22,9 @@ func TestExcerptString(t *testing.T) {
 		{"multi-byte characters", "ä ", "öü", "!", "  ä öü!\n    ^^\n"},
 		{"control characters", "a\r\n\t", "\x1b", "b", "  a  \ufffdb\n     ^\n"},
 		{"long span", "", filler, "", "  " + filler[:100] + "...\n  " + strings.Repeat("^", 100) + "\n"},
+		{"full line", "", "!", filler[:99], "  !" + filler[:99] + "\n  ^\n"},
+		{"end of a full line", filler[:99], "!", "", "  " + filler[:99] + "!\n" + strings.Repeat(" ", 101) + "^\n"},
+		{"end of a long line", filler, "!", "", "  ..." + filler[:99] + "!\n" + strings.Repeat(" ", 104) + "^\n"},
 		{
 			"long line", filler, "!", filler,
 			"  ..." + filler[:50] + "!" + filler[:49] + "...\n" + strings.Repeat(" ", 55) + "^\n",

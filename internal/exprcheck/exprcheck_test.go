@@ -56,7 +56,7 @@ func allDiagnostics(input string) string {
 var resolver = paramresolver.Resolver{Context: value.Map{"resource": value.Map{"properties": value.Map{
 	"tier": value.String("S"), "version": value.String("8.0"), "cpu": value.Int(1), "count": value.String("1"),
 	"separator": value.String(", "),
-}}}}
+}, "name": value.String("db")}}}
 
 func TestAllAcceptsValidExpressions(t *testing.T) {
 	inputs := []string{
@@ -69,6 +69,14 @@ func TestAllAcceptsValidExpressions(t *testing.T) {
 		"{{true && context.resource.properties.unset}}",
 		"echo {{context.resource.name}}\n",
 		"NAME={{context.resource.name}}\n",
+		"a\n{{context.resource.name}}\n",
+		"{{!context.resource.name == true}}{{!context.resource.name == false}}",
+		"{{!context.resource.name == context.resource.id}}",
+		"{{context.resource.properties.count == 1}}",
+		" {{context.resource.properties.tier}} ",
+		" {{context.resource.name ? 1 : 2}} ",
+		`a{{context.resource.name ? " b" : ""}}`,
+		"{resource.name} {context}",
 	}
 
 	for _, input := range inputs {

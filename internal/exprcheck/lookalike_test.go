@@ -12,6 +12,10 @@ import (
 func TestLookalikes(t *testing.T) {
 	runWarningTests(t, exprcheck.Lookalikes, []warningTest{
 		{
+			"{{context.resource.name}} a ⟦{context.resource.name}⟧ b {{context.resource.name}}",
+			"This string is not evaluated. Use two braces on each side of an expression.",
+		},
+		{
 			`{"size": "⟦{context.resource.properties.size⟧", "password": "p"}`,
 			"This string is not evaluated. Use two braces on each side of an expression.",
 		},

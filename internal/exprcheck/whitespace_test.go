@@ -13,6 +13,7 @@ import (
 
 func TestSurroundingWhitespace(t *testing.T) {
 	runWarningTests(t, exprcheck.SurroundingWhitespace, []warningTest{
+		{"a {{context.resource.name⟦}}⟧ ", "The result keeps the space after this expression. Remove the space."},
 		{
 			`{{context.resource.properties.size == "S" ? ⟦"small "⟧ : "large"}}`,
 			"The result begins or ends with a space. Remove the space.",

@@ -20,6 +20,7 @@ func TestInvalidPaths(t *testing.T) {
 		},
 		{"{{context.resource.⟦propertis⟧.size}}", `context.resource has no "propertis". Did you mean "properties"?`},
 		{"{{context.⟦env⟧.name}}", `The context has no "env". Did you mean "environment"?`},
+		{"{{context.runtime.⟦aci⟧}}", `context.runtime has no "aci". Radius defines only kubernetes.`},
 		{
 			"{{context.azure.⟦subscriptionId⟧}}",
 			`context.azure has no "subscriptionId". Did you mean "context.azure.subscription.subscriptionId"?`,

@@ -88,3 +88,13 @@ func FuzzResolve(f *testing.F) {
 		}
 	})
 }
+
+func TestIsReplacedByString(t *testing.T) {
+	for text, want := range map[string]bool{
+		"{{context.resource.id}}": true, " {{context.resource.id}}": false, " {{context.resource.properties.a}}": true,
+	} {
+		if got := paramresolver.Scan(text).IsReplacedBy(value.String("a")); got != want {
+			t.Errorf("%q: IsReplacedBy() = %t, want %t", text, got, want)
+		}
+	}
+}

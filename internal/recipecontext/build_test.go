@@ -460,3 +460,50 @@ func TestBuildInfersNothingFromUnknownProperties(t *testing.T) {
 		}
 	}
 }
+
+func TestRejects(t *testing.T) {
+	gap := func(segment bool) value.Value {
+		return &value.Deferred{Source: "x", Gaps: []value.Gap{{Span: value.SpanOf("x"), Segment: segment}}}
+	}
+
+	for input, want := range map[value.Value]bool{
+		value.String(cache): false, value.String(application): true, unknown: false, gap(false): false, gap(true): true,
+	} {
+		if got := recipecontext.Resource.Rejects(input); got != want {
+			t.Errorf("Rejects(%v) = %t, want %t", input, got, want)
+		}
+	}
+}
+
+// echoTypes replaces properties with the name of their type.
+type echoTypes struct{}
+
+func (echoTypes) OwnProperties(name string, _ value.Value) value.Value {
+	return value.String("own " + name)
+}
+
+func (echoTypes) ConnectedProperties(name string, _ value.Value) value.Value {
+	return value.String(name)
+}
+
+func TestBuildAppliesTypes(t *testing.T) {
+	inputs := validInputs()
+	inputs.Types, inputs.ResourceType = echoTypes{}, "Acme.Data/queues"
+	inputs.Connections = value.Map{
+		"a": value.Map{"id": value.String(cache)},
+		"b": value.Map{"id": value.String(cache), "properties": unknown},
+		"c": value.Map{"id": unknown},
+		"d": value.Null{},
+		"e": value.Map{"id": value.Concat(value.String("/"), &value.Deferred{Source: "${id}"})},
+	}
+
+	got := leavesOf(value.Lookup(mustBuild(t, inputs), "resource"))
+	for path, want := range (leaves{
+		"properties": "own Acme.Data/queues", "connections.a.properties": "Radius.Data/redisCaches",
+		"connections.b.properties": unknown, "connections.c.properties": unknown, "connections.d": value.Null{},
+	}) {
+		if got[path] != want {
+			t.Errorf("%s = %v, want %v", path, got[path], want)
+		}
+	}
+}

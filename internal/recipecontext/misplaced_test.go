@@ -16,6 +16,7 @@ func TestMisplaced(t *testing.T) {
 	context := fixture.Value(t, `{
 		"properties": {"size": "S"}, "kubernetes": {}, "connections": null, "future": {},
 		"runtime": {"aci": {"resourceGroup": {}}},
+		"aws": null, "region": "eu", "subscription": {"$unknown": "object"},
 		"resource": {
 			"application": "shop",
 			"properties": {"connections": {}, "environment": {}},
@@ -31,5 +32,17 @@ func TestMisplaced(t *testing.T) {
 
 	if diff := cmp.Diff(want, recipecontext.Misplaced(context)); diff != "" {
 		t.Errorf("keys differ (-want +got):\n%s", diff)
+	}
+}
+
+func TestOnlyConnectionsHaveSecrets(t *testing.T) {
+	const db = recipecontext.ConnectionsPath + ".db"
+
+	for input, want := range map[[2]string]bool{
+		{db, "secrets"}: false, {db, "host"}: true, {"context.resource", "secrets"}: true,
+	} {
+		if got := recipecontext.IsUndefined(input[0], input[1]); got != want {
+			t.Errorf("IsUndefined(%q) = %t, want %t", input, got, want)
+		}
 	}
 }

@@ -5,6 +5,8 @@ package value_test
 
 import (
 	"errors"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -45,5 +47,29 @@ func TestPartialString(t *testing.T) {
 		if diff := cmp.Diff(test.want, test.got, cmpopts.EquateErrors()); diff != "" {
 			t.Errorf("%s differs (-want +got):\n%s", test.name, diff)
 		}
+	}
+}
+
+func TestSpanRelations(t *testing.T) {
+	const text, middle = "abcde", "bcd"
+	span := value.SpanOf(middle).Shift(1)
+
+	for end := range len(text) + 1 {
+		for start := range end {
+			other, part := value.Span{Start: start, End: end}, text[start:end]
+			overlaps, contains := span.Overlaps(other), span.Contains(other)
+			if overlaps != strings.ContainsAny(middle, part) || contains != strings.Contains(middle, part) {
+				t.Errorf("%q and %q: Overlaps() = %t, Contains() = %t", middle, part, overlaps, contains)
+			}
+		}
+	}
+}
+
+func TestConcatHasEachReasonOnce(t *testing.T) {
+	a, b := &value.Deferred{Reason: errors.New("a")}, &value.Deferred{Reason: errors.New("b")}
+	root := value.Map{"first": value.Concat(a, value.Concat(b, a)), "second": b}
+
+	if got := value.Reasons(value.FirstReason(root)); !slices.Equal(got, []error{a.Reason, b.Reason}) {
+		t.Errorf("reasons = %q, want a and b", got)
 	}
 }

@@ -4,6 +4,7 @@
 package value_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
@@ -48,5 +49,20 @@ func TestNumberPrecision(t *testing.T) {
 	large, _ := value.ParseNumber("9007199254740993")
 	if value.Int(1 << 53).Equal(large) {
 		t.Error("2^53 equals 2^53+1")
+	}
+}
+
+func TestNumberLimits(t *testing.T) {
+	for input, want := range map[string]bool{
+		"1e1233": true, "2e1233": false, "1e-1234": false,
+		strings.Repeat("0", 4096): true, strings.Repeat("0", 4097): false,
+	} {
+		if _, ok := value.ParseNumber(input); ok != want {
+			t.Errorf("ParseNumber(%.10q) reports %t, want %t", input, ok, want)
+		}
+	}
+
+	if got, exact := value.Float(1 << 62).Int64(); got != 1<<62 || !exact {
+		t.Errorf("Float(2^62).Int64() = %d, %t, want it exactly", got, exact)
 	}
 }

@@ -22,6 +22,7 @@ func TestPath(t *testing.T) {
 		{value.PathOf("a b", "1", "größe"), `"a b"["1"].größe`},
 		{value.PathOf("a").Join(database).Join(value.PathOf("tags", "b")), "a.databases[0].tags.b"},
 		{value.PathOf("a").Join(database).Tail(), "databases[0]"},
+		{value.PathOf(database.Root(), value.PathOf().Tail().Root()), `databases[""]`},
 	}
 
 	for _, test := range tests {

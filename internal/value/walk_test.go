@@ -32,3 +32,10 @@ func TestTransform(t *testing.T) {
 		t.Errorf("input was modified (-before +after):\n%s", diff)
 	}
 }
+
+func TestTransformDoesNotCopyUnchangedCollections(t *testing.T) {
+	input := &openMap{value.Map{"a": value.List{value.Int(1)}}}
+	if got := value.Transform(input, func(*value.Path, value.Value) value.Value { return nil }); got != input {
+		t.Errorf("Transform() = %#v, want its input", got)
+	}
+}

@@ -36,6 +36,14 @@ func TestFunctions(t *testing.T) {
 		`startswith("ab", "a") && endswith("ab", "b") && !strcontains("ab", "c")`,
 		`format("%03d", 1) == "001" && formatlist("%s!", ["a"])[0] == "a!"`,
 		`sum([1, "2"]) == 3 && !can(sum([]))`,
+		`!startswith("abc", "b") && !endswith("abc", "b") && strcontains("abc", "b")`,
+		`!alltrue([false, true]) && anytrue([true, false]) && !anytrue([false])`,
+		`index(tolist(["a", "a"]), "a") == 0 && !can(index({ a = 1 }, 1)) && !can(index(toset([1]), 1))`,
+		`!can(length("a", "b")) && !can(length(true ? null : { a = 1 })) && !can(sum([1, null]))`,
+		`!can(lookup({}, "a")) && !can(lookup({}, "a", 1, 2)) && !can(lookup([], "a", 1))`,
+		`!can(lookup(true ? null : { a = 1 }, "a", 1)) && length([var.other]) == 1`,
+		`!can(cidrhost("10.0.0.0/24", 0.5)) && !can(cidrhost("10.0.0.0/24", 256))`,
+		`cidrhost("fd00:01::/64", 1) == "fd00:1::1" && length(format("%9999s", "")) == 9999`,
 	} {
 		if !rejects(t, "!("+truth+")") {
 			t.Errorf("%s is not true", truth)
@@ -54,6 +62,9 @@ func TestUncertainConditionIsSkipped(t *testing.T) {
 		`can(cidrhost("010.0.0.0/8", 0))`,
 		`alltrue([var.other])`,
 		`anytrue([var.other])`,
+		`(index([var.other, 1], 1) == 1)`,
+		`(coalesce(var.other, "a") == "a")`,
+		`can(format("a${var.other}"))`,
 		`var.a.b`,
 		`can(format("%2000000000s", ""))`,
 	} {

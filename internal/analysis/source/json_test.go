@@ -83,6 +83,8 @@ func TestJSONPositions(t *testing.T) {
 		{value.PathOf("a").Item(0), "1.50", "1.50"},
 		{value.PathOf("a").Item(1).Child("b"), `"b"`, "null"},
 		{value.PathOf("c"), `"c"`, `"x"`},
+		{value.PathOf("c").Item(0), `"c"`, `"c"`},
+		{value.PathOf("a").Item(-1), `"a"`, `"a"`},
 		{value.PathOf("a").Item(2).Child("absent"), `"a"`, `"a"`},
 	}
 
@@ -100,6 +102,7 @@ func TestJSONSyntaxErrors(t *testing.T) {
 	tests := []struct{ input, want string }{
 		{"", "file:1:1"},
 		{"[1", "file:1:2"},
+		{"[1e9999, 2e9999]", "file:1:2"},
 		{"{} x", "file:1:4"},
 		{"{\r\n\"ä\": 1,}", "file:2:8"},
 	}

@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
@@ -67,6 +68,20 @@ func TestRangeWithinInterpolation(t *testing.T) {
 	for _, test := range tests {
 		if got := file.Code(node.RangeWithin(spanOf(test.scope), spanOf(test.span))); got != test.want {
 			t.Errorf("%q within %q is located at %q, want %q", test.span, test.scope, got, test.want)
+		}
+	}
+}
+
+func TestOriginAt(t *testing.T) {
+	var b source.Builder
+	b.Append(source.Node{Value: &value.Deferred{Source: "${a}"}})
+	b.Append(source.Node{Value: value.String("RR"), Origin: source.Origin{Raw: true}})
+	b.Append(b.Node(diag.Range{}).Slice(value.Span{Start: 4, End: 5}))
+	b.Append(source.Node{Value: value.String("b")})
+
+	for i, r := range "${a}RRRb" {
+		if got := b.Node(diag.Range{}).OriginAt(i); got.Raw != (r == 'R') {
+			t.Errorf("OriginAt(%d) = %+v for %q", i, got, r)
 		}
 	}
 }

@@ -81,6 +81,8 @@ var builtinTests = []exprTest{
 	{"format()", `"${format()}"`},
 	{"items('a')", `"${items('a')}"`},
 	{"min(3, -1, 2)", "-1"},
+	{"[lastIndexOf([1, 1, 2], 1), int(1), array([1]), range(1, 0), substring('a', 1)]", `[1, 1, [1], [], ""]`},
+	{"[length(range(0, 10000)), length(padLeft('a', 16))]", "[10000, 16]"},
 	{"max([1, 3, 2])", "3"},
 	{"max([])", `"${max([])}"`},
 	{"max([1, store.count])", `"${max([1, store.count])}"`},
@@ -146,5 +148,19 @@ func TestRecordedValues(t *testing.T) {
 		t.Run(expr, func(t *testing.T) {
 			checkValue(t, evalResult(t, parse(t, "var result = "+expr), eval.Config{}), string(want))
 		})
+	}
+}
+
+func TestUnsupportedOperandsDeferTheResult(t *testing.T) {
+	for _, expr := range []string{
+		"length(null)", "range(2147483647, 1)", "range(-2147483649, 1)", "filter([1], i => i)", "array(store.a)",
+		"flatten([1])", "union(1, 2)", "union([1], 2)", "union({}, 1)", "intersection([password], [1])",
+		"intersection([], {})", "intersection(1, 1)", "items({ a: 1, A: 2 })", "objectKeys({ a: 1, A: 2 })",
+		"toObject([1], i => i)", "padLeft('a', 0)", "padLeft('a', 17)", "padLeft('a', 2, '')", "padLeft([], 2)",
+		"indexOf('a', '')", "split('a', '')", "split('a${password}', '/')", "join([[]], '')", "format('{0:D2}', 'a')",
+		"take('a', json('0.5'))", "json('0.5') + 1", "1 + json('0.5')", "object[?password]", "object[?[]]",
+		"loadTextContent()", "toUpper('a', 'b')", "contains('a', 1)", "contains(null, 'a')", "'a' + 'b'", "'B' < 'a'",
+	} {
+		runExprTests(t, []exprTest{{expr, `"${` + expr + `}"`}})
 	}
 }

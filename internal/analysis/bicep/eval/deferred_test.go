@@ -5,11 +5,13 @@ package eval_test
 
 import (
 	"errors"
+	"slices"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/bicep/eval"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/fixture"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
@@ -190,5 +192,25 @@ func TestDeferredResultsKeepKindAndReason(t *testing.T) {
 				t.Errorf("reason = %v, want the unset parameter p", reason)
 			}
 		})
+	}
+}
+
+func TestOnDefer(t *testing.T) {
+	var got []any
+	config := eval.Config{OnDefer: func(d eval.Deferral) error {
+		for _, n := range slices.Concat(d.Literals, d.References) {
+			got = append(got, fixture.Native(n.Value))
+		}
+
+		return errors.ErrUnsupported
+	}}
+
+	n := evalResult(t, parse(t, "param p bool\nvar result = [for x in ['b']: p ? 'a' : x]"), config).Index(0)
+	if diff := cmp.Diff([]any{"a", "${p}", "b"}, got); diff != "" {
+		t.Errorf("literals and references differ (-want +got):\n%s", diff)
+	}
+
+	if !errors.Is(value.FirstReason(n.Value), errors.ErrUnsupported) || len(n.Branches) != 2 || len(n.Literals) != 1 {
+		t.Errorf("result = %+v, want the added reason, two branches and a literal", n)
 	}
 }

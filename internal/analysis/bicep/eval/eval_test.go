@@ -175,3 +175,17 @@ func FuzzEval(f *testing.F) {
 }
 
 func (fileSet) ParseYAML(*source.File) source.Node { return source.Node{} }
+
+func TestOnInspect(t *testing.T) {
+	config := eval.Config{OnInspect: func(eval.Inspection) error { return eval.ErrDeployTime }}
+
+	for expr, want := range map[string]bool{
+		"'a' == 1": true, "1 == 'a'": true, "{ a: 1 }['a']": true, "length('a')": true, "empty('a')": true,
+		"trim('a')": true, "trim(' a')": false, "'a' == null": false, "null == 'a'": false, "length([])": false,
+		"string('a')": false, "format('a')": false,
+	} {
+		if got := value.IsDeferred(evalResult(t, parse(t, "var result = "+expr), config).Value); got != want {
+			t.Errorf("%s inspects a string: %t, want %t", expr, got, want)
+		}
+	}
+}

@@ -39,6 +39,8 @@ var operatorTests = []exprTest{
 	{"2 <= 1", "false"},
 	{"2 > 1", "true"},
 	{"1 >= 2", "false"},
+	{"[1 < 1, 1 <= 1, 1 > 1, 1 >= 1, 1 * 0, 1 ?? 2]", "[false, true, false, true, 0, 1]"},
+	{"null != 'a${password}'", "true"},
 	{"'a' !~ 'A'", "false"},
 	{"1 =~ '1'", `"${1 =~ '1'}"`},
 	{"'16' < '9'", "true"},

@@ -5,6 +5,8 @@ package syntax_test
 
 import (
 	"errors"
+	"fmt"
+	"reflect"
 	"strings"
 	"testing"
 
@@ -12,6 +14,8 @@ import (
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/bicep/syntax"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
 // parse parses a file that must be valid.
@@ -35,6 +39,20 @@ func TestParseErrors(t *testing.T) {
 			"Bicep has no decimal numbers. Write json('-0.5') for a number, or '-0.5' for a string.",
 		},
 		{"var a =", "1:8", "Expected a value here."},
+		{"var a = { b:\n1 }", "1:13", "Expected a value here."},
+		{`var a = "b"`, "1:9", "Expected a value here. Bicep strings use single quotes."},
+		{"var a = 1 #b", "1:11", "Expected a line break here."},
+		{"var a = {\n  b: {\n    c: {\n  }\n}", "3:8", `This "{" is never closed.`},
+		{"var a = [\n  [\n1]\n  [\n  ]", "1:9", `This "[" is never closed.`},
+		{"var a\n= 1", "1:6", `Expected "=" here.`},
+		{"var\na = 1", "1:4", "Expected a name here."},
+		{"func f int", "1:8", `Expected "(" here.`},
+		{"type a = *", "1:10", "Expected a type here."},
+		{"type a = '${b}'", "1:10", "A type cannot contain an interpolation."},
+		{"var a = ['b' c]", "1:14", `Expected a line break, a comma or "]" here.`},
+		{"var a = [1c]", "1:11", `Expected a line break, a comma or "]" here.`},
+		{"var a = ['b'c]", "1:13", `Expected a line break, a comma or "]" here. ` +
+			`A string ends at its second single quote. Inside it, use double quotes: "S".`},
 		{"var a = 'b\nvar c = 1", "1:9", "This string is never closed. End it with a single quote on the same line."},
 		{"var a = '''b\n", "1:9", "This string is never closed. End it with '''."},
 		{"var a = '${b'", "1:10", `This "${" is never closed. End it with "}".`},
@@ -142,4 +160,117 @@ func TestParseResumesAfterHugeLine(t *testing.T) {
 	if file.Lookup("b") == nil {
 		t.Error("the next line was not parsed")
 	}
+}
+
+// describe prints a tree as the types of its nodes, each with the exported fields that are set.
+func describe(v reflect.Value) string {
+	var parts []string
+
+	switch x := v.Interface().(type) {
+	case diag.Range:
+		return ""
+	case value.Value:
+		return value.Format(x)
+	case *syntax.Ident:
+		return x.Name
+	}
+
+	switch kind := v.Kind(); {
+	case kind == reflect.Pointer || kind == reflect.Interface:
+		return describe(v.Elem())
+	case kind == reflect.Slice:
+		for _, item := range v.Seq2() {
+			parts = append(parts, describe(item))
+		}
+
+		return strings.Join(parts, ",")
+	case kind != reflect.Struct:
+		return v.String()
+	}
+
+	for field, content := range v.Fields() {
+		if content.Kind() == reflect.Bool && content.Bool() {
+			parts = append(parts, field.Name)
+		} else if field.IsExported() && !content.IsZero() {
+			parts = append(parts, describe(content))
+		}
+	}
+
+	return strings.TrimSuffix(v.Type().Name(), "Type") + "(" + strings.Trim(strings.Join(parts, " "), " ") + ")"
+}
+
+func TestParseTrees(t *testing.T) {
+	tests := []struct{ code, want string }{
+		{"var v = a - b - c * -d", "Var(Binary(- Binary(- a b) Binary(* c Unary(- d))))"},
+		{
+			"var v = a ?? b || c && d != e <= f",
+			"Var(Binary(?? a Binary(|| b Binary(&& c Binary(!= d Binary(<= e f))))))",
+		},
+		{"var v =\t(_a\n+ /* c */ Z9)\n? !c\n: null", "Var(Ternary(Binary(+ _a Z9) Unary(! c) Literal(<nil>)))"},
+		{"var v = a![?^b][\nc\n]", "Var(Access(Access(a b Safe FromEnd) c))"},
+		{"var v = a::b.?c", "Var(Access(Access(a String(Chunk(b))) String(Chunk(c)) Safe))"},
+		{"var v = a.f(b => c, (d, e) => g, (h))", "Var(Call(a f Lambda(b c),Lambda(d,e g),h))"},
+		{
+			"var v = [...a\n-b, { ...c }]",
+			"Var(Array(Element(a Spread),Element(Unary(- b)),Element(Object(Element(c Spread)))))",
+		},
+		{"var v = {\n  resource: a\n}", "Var(Object(Element(String(Chunk(resource)) a)))"},
+		{"var v = [\n  type\n  a\n]", "Var(Array(Element(type),Element(a)))"},
+		{"var v = [for (a, i) in b: if (c) d]", "Var(For(a,i b c d))"},
+		{`var v = 'a\'${b}c${{}}'`, "Var(String(Chunk(a),Chunk(' Escape),Chunk(b),Chunk(c),Chunk(Object())))"},
+		{`var v = '\u{10FFFF}\u{D83D}\u{de00}'`, "Var(String(Chunk(\U0010FFFF Escape),Chunk(😀 Escape)))"},
+		{"var v = '''\n${a}\n\\n''''", "Var(String(Chunk(${a}\n\\n') Raw))"},
+		{"var v = $$'''${a}$${b}'''", "Var(String(Chunk(${a}),Chunk(b)))"},
+		{"@f(a)\nparam p (int?)[] = b", "Param(Call(f a) Array(Nullable(Named(int))) b)"},
+		{"param p\n| 'a'\n| -1 | 2 | true", "Param(Union(Literal(a),Literal(-1),Literal(2),Literal(true)))"},
+		{
+			"param p a.b.* | c<'d'>! | resource 'e' | !f | -g",
+			"Param(Union(Derived(),Derived(OfResource),Derived(),Derived(),Derived()))",
+		},
+		{"param p { a: b, *: c }", "Param(Object(TypeMember(String(Chunk(a)) Named(b)),TypeMember(Named(c))))"},
+		{"type t = [@f() a]", "TypeDecl(Tuple(TypeMember(Call(f) Named(a))))"},
+		{"func f(a int, b int) int => c", "Func(a,b c)"},
+		{"var v = { for: a[b\n+ c] }", "Var(Object(Element(String(Chunk(for)) Access(a Binary(+ b c)))))"},
+		{"param p\nparam q a<\nb\n[]>", "Param(),Param(Derived(OfResource))"},
+		{"var v = '${(a.b)}'", "Var(String(Chunk(Access(a String(Chunk(b))))))"},
+		{"resource r 'x:A/b@1' existing = if (c) d", "Resource(Resource(A/b 1) Existing c d)"},
+		{"module m 'a' = if (b) c\noutput o int = d", "Module(Constant(a) b c),Output(d)"},
+		{"import { a as b } from 'c'\nimport * as d from 'e'", "Import(Constant(c) a),Import(Constant(e) Wildcard)"},
+		{"import 'a@1' as b\nextension b\nusing 'c'", "Opaque()"},
+	}
+
+	for _, test := range tests {
+		if got := describe(reflect.ValueOf(parse(t, test.code).Decls)); got != test.want {
+			t.Errorf("Parse(%q) = %s, want %s", test.code, got, test.want)
+		}
+	}
+}
+
+func TestParseRecovers(t *testing.T) {
+	const code = "using 'u'\nextends 'e'\nimport { a } var b = 1\n  var c = 1\ntype: 1\nd\n" +
+		"resource e 'T' = ?\nvar f = 1"
+	file := syntax.Parse(source.NewFile("", code))
+
+	got := fmt.Sprintln(file.Using.Text, file.Extends.Text, file.Symbols(), len(file.Errors),
+		syntax.DeclsOf[*syntax.BadDecl](file)[1].Type.Name)
+	if want := "u e [a e f] 2 T\n"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestParseLimitsDepthButNotLength(t *testing.T) {
+	for start, steps := range map[string][]string{
+		"var a = ":  {"!", "b + ", "b.", "b ? c : "},
+		"type a = ": {"!", "b.", "["},
+	} {
+		for _, step := range steps {
+			errs := syntax.Parse(source.NewFile("", start+strings.Repeat(step, 1100)+"b")).Errors
+			if len(errs) != 1 || !strings.Contains(errs[0].Message, "nested too deeply") {
+				t.Errorf("%s%s…: errors = %v, want one about the depth", start, step, errs)
+			}
+		}
+	}
+
+	parse(t, "var a = ["+strings.Repeat("b, ", 1100)+strings.Repeat("!b.c * d + ", 600)+"1]")
+	parse(t, "type a = ["+strings.Repeat("b, ", 1100)+strings.Repeat("b[] | ", 1100)+"1]")
 }
