@@ -2,6 +2,11 @@
 version: 2
 project_name: terraform-provider-paramresolver
 
+before:
+  hooks:
+    - "{{ if not .IsSnapshot }}scripts/check-tag {{ .Tag }}{{ else }}true{{ end }}"
+    - scripts/licenses bin/THIRD_PARTY_LICENSES
+
 builds:
   - binary: "{{ .ProjectName }}_v{{ .Version }}"
     # A static binary, without a path of the machine that built it.
@@ -27,7 +32,7 @@ archives:
   - id: archive
     formats: [zip]
     name_template: "{{ .ProjectName }}_{{ .Version }}_{{ .Os }}_{{ .Arch }}"
-    files: [LICENSE]
+    files: [LICENSE, { src: bin/THIRD_PARTY_LICENSES, strip_parent: true }]
 
 sboms:
   - artifacts: binary

@@ -6,7 +6,8 @@ help: ## List these targets.
 build: ## Build the provider into bin/, and print how to use it.
 	@scripts/build bin
 
-demo: build ## Resolve the parameters of examples/drive-a-module, and check examples/recipe-pack.
+demo: ## Build the provider, and resolve the parameters of an example.
+	@scripts/build bin >/dev/null
 	@scripts/demo
 
 test: ## Run all tests. CLI=terraform or CLI=tofu selects the CLI; TESTARGS are passed to go test.

@@ -192,6 +192,7 @@ func newRunner(t *testing.T) runner {
 	t.Helper()
 
 	r := runner{CLI: acctest.FindCLI(t), bin: t.TempDir()}
+	r.Require(t, acctest.ProviderFunctions)
 
 	output, err := exec.CommandContext(t.Context(), "scripts/build", r.bin).CombinedOutput()
 	if err != nil {
@@ -211,7 +212,7 @@ func (r runner) runExamples(t *testing.T) []string {
 		switch {
 		case err != nil:
 			return err
-		case entry.Name() == "modules":
+		case entry.Name() == "modules", entry.Name() == "ephemeral-resources" && !r.Has(acctest.EphemeralResources):
 			return fs.SkipDir
 		case entry.Name() == "tests":
 			outputs = append(outputs, r.mustRun(t, r.prepare(t, filepath.Dir(path)), "test"))

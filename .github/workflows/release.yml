@@ -29,10 +29,10 @@ jobs:
         with:
           fetch-depth: 0
           persist-credentials: false
-      - name: Check that the tag is on main and in the changelog
+      - name: Check that the tag is on main, and that the files read as released
         run: |
           git merge-base --is-ancestor HEAD origin/main
-          grep -E "^## ${TAG#v} \(20" CHANGELOG.md
+          scripts/check-tag "$TAG"
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
           go-version-file: go.mod

@@ -61,13 +61,14 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The versions in docs/index.md. Each test skips the versions that lack what it needs.
+        # The versions in docs/index.md and README.md. Each test skips the versions that lack what it needs.
         include:
           - { cli: terraform, version: "1.0.*" }
           - { cli: terraform, version: "1.8.*" }
           - { cli: terraform, version: "1.10.*" }
           - { cli: tofu, version: "1.6.*" }
           - { cli: tofu, version: "1.7.*" }
+          - { cli: tofu, version: "1.8.*" }
           - { cli: tofu, version: "1.11.*" }
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -86,4 +87,4 @@ jobs:
         with:
           tofu_version: ${{ matrix.version }}
           tofu_wrapper: false
-      - run: TF_ACC_TERRAFORM_PATH=$(command -v ${{ matrix.cli }}) go test -run '^TestAcc' ./internal/provider
+      - run: TF_ACC_TERRAFORM_PATH=$(command -v ${{ matrix.cli }}) go test . ./internal/provider

@@ -48,5 +48,5 @@ output "sizes" {
 }
 
 output "to_fix" {
-  value = provider::paramresolver::check(local.files)[*].message
+  value = provider::paramresolver::check(local.files)[*].formatted
 }

@@ -11,7 +11,7 @@ locals {
 }
 
 output "to_fix" {
-  value = provider::paramresolver::check(local.files)[*].message
+  value = provider::paramresolver::check(local.files)[*].formatted
 }
 
 output "sizes" {
@@ -19,5 +19,5 @@ output "sizes" {
 }
 
 output "sizes_are_reviewed" {
-  value = try(file("${path.module}/sizes.yaml"), "") == local.sizes
+  value = try(yamldecode(file("${path.module}/sizes.yaml")), null) == yamldecode(local.sizes)
 }

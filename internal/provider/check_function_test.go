@@ -7,10 +7,12 @@ import (
 	"testing"
 
 	"github.com/hashicorp/terraform-plugin-testing/knownvalue"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/acctest"
 )
 
 func TestAccCheckFunction(t *testing.T) {
-	runSteps(t, providerFunctions, outputStep(`
+	runSteps(t, acctest.ProviderFunctions, outputStep(`
 locals {
   findings = provider::paramresolver::check({ "pack.bicep" = local.pack, "types.yaml" = local.manifest })
 }
@@ -21,7 +23,7 @@ output "result" {
 }
 
 func TestAccCheckFunctionError(t *testing.T) {
-	runSteps(t, providerFunctions, errorStep(`
+	runSteps(t, acctest.ProviderFunctions, errorStep(`
 output "result" {
   value = provider::paramresolver::check(local.pack, { enviroment = "dev" })
 }`, `options cannot have "enviroment".`))

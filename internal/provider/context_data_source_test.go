@@ -12,10 +12,12 @@ import (
 	"github.com/hashicorp/terraform-plugin-testing/knownvalue"
 	"github.com/hashicorp/terraform-plugin-testing/statecheck"
 	"github.com/hashicorp/terraform-plugin-testing/tfjsonpath"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/acctest"
 )
 
 func TestAccContextDataSource(t *testing.T) {
-	runSteps(t, dataSources, outputStep(`
+	runSteps(t, acctest.DataSources, outputStep(`
 data "paramresolver_context" "db" {
   resource_id    = local.database_id
   environment_id = local.environment_id
@@ -54,7 +56,7 @@ data "paramresolver_context" "db" {
 
 	secrets := knownvalue.SetExact([]knownvalue.Check{knownvalue.StringExact("context.resource.properties.password")})
 
-	runSteps(t, sensitiveAttributes,
+	runSteps(t, acctest.SensitiveAttributes,
 		errorStep(strings.Replace(config, azureScope, "shop", 1), "Invalid azure_scope"),
 		resource.TestStep{
 			Config:           locals + config,
@@ -142,7 +144,7 @@ output "result" {
   ])
 }`
 
-	runSteps(t, providerFunctions,
+	runSteps(t, acctest.ProviderFunctions,
 		errorStep(fmt.Sprintf(config, "2024-01-01"), `has no API version "2024-01-01"`),
 		outputStep(fmt.Sprintf(config, "2025-01-01"), knownvalue.StringExact("XL XL")),
 	)

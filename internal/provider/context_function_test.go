@@ -8,10 +8,12 @@ import (
 	"testing"
 
 	"github.com/hashicorp/terraform-plugin-testing/knownvalue"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/acctest"
 )
 
 func TestAccContextFunction(t *testing.T) {
-	runSteps(t, providerFunctions, outputStep(`
+	runSteps(t, acctest.ProviderFunctions, outputStep(`
 output "result" {
   value = provider::paramresolver::context({
     resource_id    = local.database_id
@@ -21,7 +23,7 @@ output "result" {
 }
 
 func TestAccContextFunctionError(t *testing.T) {
-	runSteps(t, providerFunctions, errorStep(`
+	runSteps(t, acctest.ProviderFunctions, errorStep(`
 output "result" {
   value = provider::paramresolver::context({ resource_id = local.database_id })
 }`, `environment_id is missing.`))
@@ -30,7 +32,7 @@ output "result" {
 // A value that is unknown in the plan may turn out to be null. The result must be consistent with
 // the plan.
 func TestAccContextFunctionWithUnknowns(t *testing.T) {
-	runSteps(t, providerFunctions, outputStep(`
+	runSteps(t, acctest.ProviderFunctions, outputStep(`
 resource "terraform_data" "size" {
   input = "S"
 }

@@ -15,6 +15,8 @@ import (
 	"github.com/hashicorp/terraform-plugin-testing/plancheck"
 	"github.com/hashicorp/terraform-plugin-testing/statecheck"
 	"github.com/hashicorp/terraform-plugin-testing/tfjsonpath"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/acctest"
 )
 
 func TestAccParametersDataSource(t *testing.T) {
@@ -41,7 +43,7 @@ output "result" {
 	// The CLI shows the line of the parameter.
 	wantError := regexp.MustCompile(`(?s)Cannot resolve parameter sku.*sku  = "\{\{.*\^\n.*To compare, write ==\.`)
 
-	runSteps(t, dataSources,
+	runSteps(t, acctest.DataSources,
 		resource.TestStep{Config: locals + strings.Replace(config, "==", "=", 1), ExpectError: wantError},
 		outputStep(config, knownvalue.ObjectExact(map[string]knownvalue.Check{
 			"name": knownvalue.StringExact("psql-orders-db"),
@@ -78,7 +80,7 @@ data "paramresolver_parameters" "db" {
 		"apiKey": knownvalue.StringExact("hunter3"),
 	})
 
-	runSteps(t, sensitiveAttributes,
+	runSteps(t, acctest.SensitiveAttributes,
 		errorStep(fmt.Sprintf(config, "auht.password", "apiKey"), "Invalid sensitive_paths"),
 		errorStep(fmt.Sprintf(config, "auth.password", "api_key"), "Invalid sensitive_parameters"),
 		errorStep(fmt.Sprintf(config, "auth.password", "zones"), "apiKey looks like a secret"),
@@ -107,7 +109,7 @@ output "result" {
   value = data.paramresolver_parameters.db.resolved.n
 }`
 
-	runSteps(t, dataSources,
+	runSteps(t, acctest.DataSources,
 		errorStep(fmt.Sprintf(config, true), `Did you mean "public"?`),
 		outputStep(fmt.Sprintf(config, false), knownvalue.Int64Exact(2)),
 	)
@@ -133,7 +135,7 @@ output "result" {
   value = data.paramresolver_parameters.db.resolved.n
 }`
 
-	runSteps(t, dataSources,
+	runSteps(t, acctest.DataSources,
 		errorStep(fmt.Sprintf(config, "", "db = null"), `has no key "password"`),
 		errorStep(fmt.Sprintf(config, "password = null", ""), `has no key "db"`),
 		outputStep(fmt.Sprintf(config, "password = null", "db = null"), knownvalue.Int64Exact(2)),
@@ -154,7 +156,7 @@ output "result" {
   value = data.paramresolver_parameters.db.resolved.tlsSecret
 }`
 
-	runSteps(t, terraformData,
+	runSteps(t, acctest.TerraformData,
 		errorStep(fmt.Sprintf(config, ""), "tlsSecret looks like a secret"),
 		outputStep(fmt.Sprintf(config, `"tlsSecret"`), knownvalue.StringExact("orders-tls")),
 	)
@@ -186,7 +188,7 @@ output "result" {
 	apply := outputStep(fmt.Sprintf(config, ""), knownvalue.StringExact("db.example.com"))
 	apply.ConfigPlanChecks = planChecks(plancheck.ExpectUnknownValue(parametersAddress, tfjsonpath.New("resolved")))
 
-	runSteps(t, terraformData,
+	runSteps(t, acctest.TerraformData,
 		errorStep(fmt.Sprintf(config, `terraform_data.host.id, "resource.properties.token"`), "A path begins with"),
 		errorStep(fmt.Sprintf(config, `"context.resource.properties.hots"`), "protects nothing"),
 		apply,

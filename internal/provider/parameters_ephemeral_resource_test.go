@@ -22,7 +22,7 @@ func TestAccParametersEphemeralResource(t *testing.T) {
 	// https://github.com/opentofu/opentofu/issues/3781.
 	plansOpening := strings.HasPrefix(acctest.FindCLI(t).Version, "OpenTofu v1.11.")
 
-	runSteps(t, ephemeralResources, resource.TestStep{
+	runSteps(t, acctest.EphemeralResources, resource.TestStep{
 		Config: `
 ephemeral "paramresolver_parameters" "db" {
   context    = { resource = { properties = { password = "hunter2" } } }
@@ -42,7 +42,7 @@ resource "echo" "db" {}`,
 }
 
 func TestAccParametersEphemeralResourceStrict(t *testing.T) {
-	runSteps(t, ephemeralResources, errorStep(`
+	runSteps(t, acctest.EphemeralResources, errorStep(`
 ephemeral "paramresolver_parameters" "db" {
   context    = { resource = { properties = { public = true } } }
   parameters = { n = "{{context.resource.properties.pubilc ? 1 : 2}}" }
@@ -51,7 +51,7 @@ ephemeral "paramresolver_parameters" "db" {
 }
 
 func TestAccParametersEphemeralResourceStrictPaths(t *testing.T) {
-	runSteps(t, ephemeralResources, errorStep(`
+	runSteps(t, acctest.EphemeralResources, errorStep(`
 ephemeral "paramresolver_parameters" "db" {
   context      = { resource = { properties = { public = true } } }
   parameters   = { n = "{{context.resource.properties.open ? 1 : 2}}" }

@@ -10,14 +10,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/hashicorp/go-version"
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 	"github.com/hashicorp/terraform-plugin-testing/echoprovider"
 	"github.com/hashicorp/terraform-plugin-testing/helper/resource"
 	"github.com/hashicorp/terraform-plugin-testing/knownvalue"
 	"github.com/hashicorp/terraform-plugin-testing/plancheck"
 	"github.com/hashicorp/terraform-plugin-testing/statecheck"
-	"github.com/hashicorp/terraform-plugin-testing/tfversion"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/acctest"
 )
@@ -70,34 +68,21 @@ locals {
 }
 `, databaseID, environmentID, manifest, pack)
 
-// A feature is a capability of the CLI, given as the first version of each that has it.
-type feature struct{ terraform, openTofu *version.Version }
-
-var (
-	dataSources         = feature{tfversion.Version1_0_0, tfversion.Version1_6_0}
-	terraformData       = feature{tfversion.Version1_4_0, tfversion.Version1_6_0}
-	sensitiveAttributes = feature{tfversion.Version1_4_6, tfversion.Version1_6_0} // marked in the JSON state
-	providerFunctions   = feature{tfversion.Version1_8_0, tfversion.Version1_7_0}
-	ephemeralResources  = feature{tfversion.Version1_10_0, tfversion.Version1_11_0}
-)
-
 // runSteps runs an acceptance test with a real CLI, or skips it if the CLI lacks a feature.
-func runSteps(t *testing.T, required feature, steps ...resource.TestStep) {
+func runSteps(t *testing.T, required acctest.Feature, steps ...resource.TestStep) {
 	t.Helper()
 
 	terraform := acctest.FindCLI(t)
+	terraform.Require(t, required)
+
 	t.Setenv("TF_ACC_TERRAFORM_PATH", terraform.Path)
 	t.Setenv("TF_CLI_CONFIG_FILE", os.DevNull) // ignore the user's configuration
 
-	minimum := required.terraform
 	if terraform.IsOpenTofu {
-		minimum = required.openTofu
-
 		t.Setenv("TF_ACC_PROVIDER_HOST", "registry.opentofu.org")
 	}
 
 	resource.UnitTest(t, resource.TestCase{
-		TerraformVersionChecks: []tfversion.TerraformVersionCheck{tfversion.SkipBelow(minimum)},
 		ProtoV6ProviderFactories: map[string]func() (tfprotov6.ProviderServer, error){
 			"paramresolver": func() (tfprotov6.ProviderServer, error) { return newServer(), nil },
 			"echo":          echoprovider.NewProviderServer(),

@@ -7,17 +7,19 @@ import (
 	"testing"
 
 	"github.com/hashicorp/terraform-plugin-testing/knownvalue"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/acctest"
 )
 
 func TestAccRecipesFunction(t *testing.T) {
-	runSteps(t, providerFunctions, outputStep(`
+	runSteps(t, acctest.ProviderFunctions, outputStep(`
 output "result" {
   value = provider::paramresolver::recipes(local.pack)["Radius.Data/postgreSqlDatabases"].source
 }`, knownvalue.StringExact("ghcr.io/acme/postgres")))
 }
 
 func TestAccRecipesFunctionError(t *testing.T) {
-	runSteps(t, providerFunctions, errorStep(`
+	runSteps(t, acctest.ProviderFunctions, errorStep(`
 output "result" {
   value = provider::paramresolver::recipes(local.pack, { enviroment = "dev" })
 }`, `options cannot have "enviroment".`))

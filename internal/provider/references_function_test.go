@@ -7,17 +7,19 @@ import (
 	"testing"
 
 	"github.com/hashicorp/terraform-plugin-testing/knownvalue"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/acctest"
 )
 
 func TestAccReferencesFunction(t *testing.T) {
-	runSteps(t, providerFunctions, outputStep(`
+	runSteps(t, acctest.ProviderFunctions, outputStep(`
 output "result" {
   value = provider::paramresolver::references(provider::paramresolver::recipes(local.pack))
 }`, knownvalue.ListExact([]knownvalue.Check{knownvalue.StringExact("context.resource.properties.sise")})))
 }
 
 func TestAccReferencesFunctionError(t *testing.T) {
-	runSteps(t, providerFunctions, errorStep(`
+	runSteps(t, acctest.ProviderFunctions, errorStep(`
 output "result" {
   value = provider::paramresolver::references("{{context.resource.name")
 }`, `This expression is never closed.`))

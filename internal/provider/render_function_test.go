@@ -10,10 +10,12 @@ import (
 	"github.com/hashicorp/terraform-plugin-testing/knownvalue"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/fixture"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/acctest"
 )
 
 func TestAccRenderFunction(t *testing.T) {
-	runSteps(t, providerFunctions, outputStep(`
+	runSteps(t, acctest.ProviderFunctions, outputStep(`
 locals {
   app = <<-END
     resource dev 'Radius.Core/environments@2025-08-01-preview' = {
@@ -35,7 +37,7 @@ output "result" {
 }
 
 func TestAccRenderFunctionError(t *testing.T) {
-	runSteps(t, providerFunctions, errorStep(`
+	runSteps(t, acctest.ProviderFunctions, errorStep(`
 output "result" {
   value = provider::paramresolver::render(local.pack, { enviroment = "dev" })
 }`, `options cannot have "enviroment".`))

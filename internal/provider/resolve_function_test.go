@@ -11,11 +11,13 @@ import (
 	"github.com/hashicorp/terraform-plugin-testing/knownvalue"
 	"github.com/hashicorp/terraform-plugin-testing/plancheck"
 	"github.com/hashicorp/terraform-plugin-testing/tfjsonpath"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/acctest"
 )
 
 // A map stays a map, and a number equals Terraform's own.
 func TestAccResolveFunction(t *testing.T) {
-	runSteps(t, providerFunctions, outputStep(`
+	runSteps(t, acctest.ProviderFunctions, outputStep(`
 locals {
   context = { resource = { name = "db", properties = { n = 0.1 } } }
 }
@@ -34,7 +36,7 @@ output "result" {
   value = provider::paramresolver::resolve({}, "{{resource.name}}", { %s })
 }`
 
-	runSteps(t, providerFunctions,
+	runSteps(t, acctest.ProviderFunctions,
 		errorStep(fmt.Sprintf(config, "strict = true"), "This string is not evaluated."),
 		errorStep(fmt.Sprintf(config, "strict = 1"), "options.strict must be a bool, not a number."),
 		errorStep(fmt.Sprintf(config, "stirct = true"), `options cannot have "stirct".`),
@@ -59,7 +61,7 @@ output "result" {
 		plancheck.ExpectUnknownOutputValueAtPath("result", tfjsonpath.New("host")),
 	)
 
-	runSteps(t, providerFunctions, step)
+	runSteps(t, acctest.ProviderFunctions, step)
 }
 
 func TestAccResolveFunctionStrictPaths(t *testing.T) {
@@ -70,7 +72,7 @@ output "result" {
   )
 }`
 
-	runSteps(t, providerFunctions,
+	runSteps(t, acctest.ProviderFunctions,
 		errorStep(fmt.Sprintf(config, ""), `has no key "open"`),
 		outputStep(fmt.Sprintf(config, "open = null"), knownvalue.Int64Exact(2)),
 	)
@@ -121,7 +123,7 @@ output "result" {
 
 	step.ConfigPlanChecks = planChecks(plancheck.ExpectKnownOutputValue("result", names))
 
-	runSteps(t, providerFunctions, step)
+	runSteps(t, acctest.ProviderFunctions, step)
 }
 
 func TestResolveFunctionRejectsStringAsContext(t *testing.T) {

@@ -13,6 +13,6 @@ run "sizes_are_reviewed" {
   assert {
     # Fix findings first, so that incorrect parameters are not recorded in sizes.yaml.
     condition     = length(output.to_fix) > 0 || output.sizes_are_reviewed
-    error_message = "The sizes have changed. Run: terraform apply -auto-approve && terraform output -raw sizes > sizes.yaml"
+    error_message = "The sizes have changed. Run: terraform apply -auto-approve && terraform output -raw sizes > sizes.yaml && git diff sizes.yaml"
   }
 }

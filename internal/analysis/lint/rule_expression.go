@@ -65,7 +65,7 @@ func init() {
 			Run: fromCheck(exprcheck.SurroundingWhitespace, isInFragment),
 		},
 		&Rule{
-			ID:       "needs-radius-0.63",
+			ID:       "needs-newer-radius",
 			Severity: diag.Warning,
 			Doc: "An expression reads `context.aws.resourceNameHash`, which requires Radius 0.63 or later. " +
 				"On Radius 0.62, the deployment fails. Suppress this rule if you use a later version.",

@@ -4,6 +4,7 @@
 package lint
 
 import (
+	"fmt"
 	"regexp"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/resourcetype"
@@ -67,9 +68,14 @@ func checkOutputProperties(pass *Pass, r *recipe) {
 			d := pass.reportf(r.atKey(output, path), "This output is lost, because the type has no property %s.",
 				diag.Quote(name))
 
-			if secrets := r.schema.Properties["secrets"]; secrets != nil && secrets.Properties[name] != nil {
+			secrets := r.schema.Properties["secrets"]
+
+			switch target, _ := output.AsString(); {
+			case secrets != nil && secrets.Properties[name] != nil:
 				d.Advice = `Move it into "secrets".`
-			} else {
+			case r.schema.Properties[target] != nil && diag.Closest(name, []string{target}) == "":
+				d.Advice = fmt.Sprintf("The key names the property, so swap the two: %s: '%s'.", target, name)
+			default:
 				d.Suggest(name, r.schema.Names())
 			}
 

@@ -86,6 +86,10 @@ func TestRulesAreWellFormed(t *testing.T) {
 			t.Errorf("%s: Doc = %q, want full sentences", rule.ID, rule.Doc)
 		}
 
+		if strings.Trim(rule.ID, "abcdefghijklmnopqrstuvwxyz-") != "" {
+			t.Errorf("%s: an ID must have only letters and hyphens, or Bicep may reject its directive", rule.ID)
+		}
+
 		for _, id := range rule.Supersedes {
 			if !slices.Contains(lint.RuleIDs(), id) {
 				t.Errorf("%s supersedes the unknown rule %s", rule.ID, id)

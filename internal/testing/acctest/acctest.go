@@ -9,6 +9,8 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
+
+	"github.com/hashicorp/go-version"
 )
 
 // A CLI is an installation of Terraform or OpenTofu.
@@ -41,10 +43,43 @@ func FindCLI(t *testing.T) CLI {
 		t.Skip("There is neither Terraform nor OpenTofu on the PATH. `make test` builds one.")
 	}
 
-	version, err := exec.CommandContext(t.Context(), path, "version").Output()
+	output, err := exec.CommandContext(t.Context(), path, "version").Output()
 	if err != nil {
 		t.Fatal(err)
 	}
 
-	return CLI{Path: path, IsOpenTofu: strings.HasPrefix(string(version), "OpenTofu"), Version: string(version)}
+	return CLI{Path: path, IsOpenTofu: strings.HasPrefix(string(output), "OpenTofu"), Version: string(output)}
+}
+
+// A Feature is a capability of the CLI, given as the first version of each that has it.
+type Feature struct{ terraform, openTofu string }
+
+// The features that tests need.
+var (
+	DataSources         = Feature{"1.0", "1.6"}
+	TerraformData       = Feature{"1.4", "1.6"}
+	SensitiveAttributes = Feature{"1.4.6", "1.6"} // marked in the JSON state
+	ProviderFunctions   = Feature{"1.8", "1.7"}
+	EphemeralResources  = Feature{"1.10", "1.11"}
+)
+
+// Has reports whether the CLI has a feature.
+func (c CLI) Has(f Feature) bool {
+	minimum := f.terraform
+	if c.IsOpenTofu {
+		minimum = f.openTofu
+	}
+
+	own := version.Must(version.NewVersion(strings.Fields(c.Version)[1]))
+
+	return own.Core().GreaterThanOrEqual(version.Must(version.NewVersion(minimum)))
+}
+
+// Require skips the test if the CLI lacks a feature.
+func (c CLI) Require(t *testing.T, f Feature) {
+	t.Helper()
+
+	if !c.Has(f) {
+		t.Skipf("This needs Terraform %s or OpenTofu %s.", f.terraform, f.openTofu)
+	}
 }

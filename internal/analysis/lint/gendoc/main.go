@@ -102,12 +102,6 @@ func (s section) Summary() string {
 	return strings.ReplaceAll(sentence, "|", `\|`) + "."
 }
 
-// Anchor returns the URL fragment of the section's heading.
-func (s section) Anchor() string { return strings.ReplaceAll(s.ID, ".", "") }
-
-// IsValidInDirective reports whether the Bicep compiler accepts the rule's ID in a directive.
-func (s section) IsValidInDirective() bool { return !strings.Contains(s.ID, ".") }
-
 // bicepPosition matches the position of a finding in a Bicep file.
 var bicepPosition = regexp.MustCompile(`^\S+\.bicep(param)?:`)
 
