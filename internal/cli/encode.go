@@ -19,7 +19,8 @@ import (
 )
 
 // Everything that a command prints from a file or its name passes through this file, so that it
-// cannot act as a terminal escape or as a command to a CI system.
+// cannot act as a terminal escape or as a command to a CI system. The script of the command
+// "modules" relies on [plainSource] instead.
 
 // logCommand matches the start of ##[error], ##vso[...] and the like, which CI systems recognize
 // anywhere in a line.

@@ -14,6 +14,7 @@ import (
 	"strings"
 	"text/template"
 
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/lint"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/module"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 )
@@ -42,29 +43,41 @@ func runModules(args []string, stdout, stderr io.Writer) (int, error) {
 		return exitFailure, err
 	}
 
+	if len(opts.environments)+len(opts.caches) > 0 {
+		return exitFailure, diag.Newf("The modules command lists the modules of all packs. " +
+			"Leave out -environment and -module-cache.")
+	}
+
 	ws, r, err := opts.load(stderr)
 	if err != nil {
 		return exitFailure, err
 	}
 
+	recipes, broken := lint.AllRecipes(ws)
+	if broken != nil {
+		return exitFailure, broken
+	}
+
+	if len(recipes) == 0 {
+		return exitFailure, ws.NoRecipesError("")
+	}
+
 	downloads := map[module.Language][]download{}
 
-	for _, pack := range ws.Packs {
-		for _, recipe := range pack.Recipes {
-			switch d, ok := newDownload(recipe.Kind, recipe.Source); {
-			case recipe.Module != nil || slices.Contains(downloads[recipe.Kind], d):
-			case ok:
-				downloads[recipe.Kind] = append(downloads[recipe.Kind], d)
-			default:
-				r.note(fmt.Sprintf("%s: The module of this recipe is left out, "+
-					"because its kind or its source is not known or not supported.", recipe.Definition.Key))
-			}
+	for _, recipe := range recipes {
+		switch d, ok := newDownload(recipe.Kind, recipe.Source); {
+		case recipe.Module != nil || slices.Contains(downloads[recipe.Kind], d):
+		case ok:
+			downloads[recipe.Kind] = append(downloads[recipe.Kind], d)
+		default:
+			r.note(fmt.Sprintf("%s: The module of this recipe is left out, "+
+				"because its kind or its source is not known or not supported.", recipe.Definition.Key))
 		}
 	}
 
 	if len(downloads) == 0 {
-		return exitFailure, diag.Newf("There is no module to download. Pass the file of a recipe pack, " +
-			"and fix the errors that check reports.")
+		r.note("There is no module to download.")
+		return exitOK, nil
 	}
 
 	data := struct{ Bicep, Terraform []download }{downloads[module.Bicep], downloads[module.Terraform]}
@@ -85,6 +98,11 @@ func newDownload(language module.Language, source string) (download, bool) {
 	directory, base := path.Split(d.Source)
 	if name, version, ok := strings.Cut(base, ":"); ok && directory != "" && !strings.Contains(directory, "://") {
 		d.Source, d.Version = directory+name, version
+
+		// Bicep takes either a tag or a digest.
+		if _, digest, ok := strings.Cut(version, "@sha256:"); ok {
+			d.Source, d.Version = d.Source+"@sha256", digest
+		}
 	}
 
 	return d, plainSource.MatchString(source) && (language == module.Bicep || language == module.Terraform)

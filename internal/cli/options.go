@@ -85,6 +85,11 @@ func (o *options) parse(flags *flag.FlagSet, args []string) error {
 		o.paths = []string{"."}
 	}
 
+	// An unset variable in a script must not select whichever environment there is.
+	if slices.Contains(o.environments, "") {
+		return diag.Newf("The option -environment needs a name.")
+	}
+
 	for _, id := range o.ignore {
 		if err := checkRule(id); err != nil {
 			return err

@@ -4,6 +4,7 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -82,6 +83,11 @@ var omissionTexts = map[render.OmissionKind]struct{ one, several, advice string 
 		"the resources of", "the resources of",
 		"The older types Applications.* are not supported.",
 	},
+	render.RemoteModule: {
+		"the resources of the Bicep module", "the resources of the Bicep modules",
+		"The modules that an application calls are read only from local Bicep files.",
+	},
+	render.NoChoice: {one: "some recipes for", several: "some recipes for"},
 	render.NotEvaluated: {
 		"code in", "code in",
 		"The findings of the rule not-evaluated say what to pass.",
@@ -93,9 +99,11 @@ const maxNames = 3
 
 // summarizeOmissions returns a line for each kind of omission: what is missing, and how to supply it.
 func summarizeOmissions(omissions []render.Omission) []string {
-	byKind := map[render.OmissionKind][]string{}
+	byKind, advice := map[render.OmissionKind][]string{}, map[render.OmissionKind]string{}
+
 	for _, o := range omissions {
 		byKind[o.Kind] = append(byKind[o.Kind], diag.Quote(o.Name))
+		advice[o.Kind] = cmp.Or(advice[o.Kind], o.Advice, omissionTexts[o.Kind].advice)
 	}
 
 	var lines []string
@@ -112,7 +120,7 @@ func summarizeOmissions(omissions []render.Omission) []string {
 			names = append(names[:maxNames], fmt.Sprintf("%d more", len(names)-maxNames))
 		}
 
-		lines = append(lines, fmt.Sprintf("%s %s. %s", subject, diag.List(names, "and"), text.advice))
+		lines = append(lines, fmt.Sprintf("%s %s. %s", subject, diag.List(names, "and"), advice[kind]))
 	}
 
 	return lines

@@ -59,7 +59,7 @@ func possibleValues(r *recipe, name string) iter.Seq2[string, value.Value] {
 const maxExpressions = 200
 
 func newArgument(r *recipe, name string) *argument {
-	arg := &argument{schema: r.schema, templates: map[value.Value]matrix.Template{}}
+	arg := &argument{schema: r.current, templates: map[value.Value]matrix.Template{}}
 
 	// Lookup and Transform see a deferred value wherever a deployment may replace what is written.
 	parameter := value.Lookup(r.Parameters.Value, name)

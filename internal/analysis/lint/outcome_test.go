@@ -55,7 +55,7 @@ func TestRenderFailsWheneverCheckDoes(t *testing.T) {
 		environment := rapid.SampledFrom([]string{"", "dev"}).Draw(t, "environment")
 
 		report, _ := lint.Check(ws, lint.Options{Environments: []string{environment}})
-		preview := lint.Render(ws, render.Options{Environment: environment})
+		preview := lint.Render(ws, render.Options{Environment: environment, Display: true})
 
 		if report.Findings.HasErrors() && preview.Calls != nil {
 			t.Fatalf("render succeeds despite:\n%s", fixture.Lines(report.Findings...))
@@ -206,4 +206,33 @@ func rulesOf(findings diag.Diagnostics) string {
 	}
 
 	return strings.Join(ids, " ")
+}
+
+// Each of these deploys, although it resembles a mistake.
+func TestValidVariationsPass(t *testing.T) {
+	tests := map[string][]string{
+		"a name with an empty suffix by default": {
+			"resource dev", "param seed string = ''\nresource dev", "name: 'dev'", "name: 'dev-${seed}'",
+		},
+		"a sensitive property with a fallback": {
+			"readOnly: true }", "readOnly: true }\n            pin: { type: string, x-radius-sensitive: true }",
+			"size: size", "pin: '1'", "module jobs", "output pin string = cache.properties.pin ?? ''\nmodule jobs",
+		},
+		"the reference of an image that Radius builds": {
+			"Acme.Data", "Radius.Compute", "caches", "containerImages",
+			"readOnly: true }", "readOnly: true }\n            imageReference: { type: string, readOnly: true }",
+			"module jobs", "output image string = cache.imageReference\nmodule jobs",
+		},
+	}
+
+	for name, replacements := range tests {
+		inputs := fixture.Load(t, "testdata/deployment.txtar")[0].Inputs
+		for file, contents := range inputs {
+			inputs[file] = strings.NewReplacer(replacements...).Replace(contents)
+		}
+
+		if report, err := lint.Check(load(t, nil, inputs), lint.Options{}); err != nil || report.Findings.HasErrors() {
+			t.Errorf("%s: Check() = %v, %v", name, report.Findings, err)
+		}
+	}
 }

@@ -42,7 +42,7 @@ func readBicep(files []*syntax.File, compiled *Module) *Module {
 		}
 
 		for _, decl := range syntax.DeclsOf[*syntax.Output](file) {
-			output := Output{Sensitive: decl.Decorators.Find("secure") != nil}
+			output := Output{Sensitive: evaluator.IsSecure(decl)}
 			if decl.Symbol() == ResultOutput {
 				output.Shape = evaluator.Eval(decl.Value).Value
 			}

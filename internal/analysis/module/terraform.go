@@ -151,7 +151,7 @@ func (m *Module) mergeOutput(block *hcl.Block) {
 
 func isTrue(expr hcl.Expression) bool {
 	v, _ := expr.Value(nil) // unknown after an error
-	return v.RawEquals(cty.True)
+	return v.RawEquals(cty.True) || v.RawEquals(cty.StringVal("true"))
 }
 
 // expressionShape returns the [Output.Shape] of an expression.

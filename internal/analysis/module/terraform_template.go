@@ -102,7 +102,7 @@ var (
 // EvaluateTemplates returns v with its strings as a Terraform module receives them. One that has
 // more than escape sequences is deferred, since an interpolation can produce any type.
 func EvaluateTemplates(v value.Value) value.Value {
-	return value.Transform(v, func(_ *value.Path, leaf value.Value) value.Value {
+	return value.Transform(unescapeKeys(v), func(_ *value.Path, leaf value.Value) value.Value {
 		text, _ := value.TextOf(leaf)
 
 		switch {
@@ -114,4 +114,32 @@ func EvaluateTemplates(v value.Value) value.Value {
 			return value.String(unescaper.Replace(text.Source))
 		}
 	})
+}
+
+// unescapeKeys returns v without the escape sequences in the keys of its objects.
+func unescapeKeys(v value.Value) value.Value {
+	switch v := v.(type) {
+	case value.Object:
+		if v.IsOpen() {
+			return v
+		}
+
+		elements := value.Map{}
+		for _, key := range v.Keys() {
+			elements[unescaper.Replace(key)] = unescapeKeys(v.Get(key))
+		}
+
+		return elements
+
+	case value.Array:
+		items := map[int]value.Value{}
+		for i := range v.Len() {
+			items[i] = unescapeKeys(v.Index(i))
+		}
+
+		return v.With(items)
+
+	default:
+		return v
+	}
 }

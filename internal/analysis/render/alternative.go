@@ -17,8 +17,10 @@ import (
 )
 
 // checkAlternatives validates the resources and branches that other values of the parameters would
-// select. It evaluates the entrypoint as if no parameter had a default.
-func checkAlternatives(ws *workspace.Workspace, entrypoint *workspace.Entrypoint, t target) diag.Diagnostics {
+// select. It evaluates the entrypoint as if no parameter had a default, and returns that deployment.
+func checkAlternatives(ws *workspace.Workspace, entrypoint *workspace.Entrypoint, t target) *deployment {
+	d := newDeployment(ws, entrypoint, t)
+
 	// Without parameters, conditions hardly ever have two outcomes.
 	hasChoices := slices.ContainsFunc(entrypoint.File.Decls, func(decl syntax.Decl) bool {
 		_, isParam := decl.(*syntax.Param)
@@ -27,10 +29,8 @@ func checkAlternatives(ws *workspace.Workspace, entrypoint *workspace.Entrypoint
 		return isModule || (isParam && decl.Symbol() != "environment" && decl.Symbol() != "application")
 	})
 	if !hasChoices {
-		return nil
+		return d
 	}
-
-	d := newDeployment(ws, entrypoint, t)
 
 	config := d.evalConfig()
 	config.IgnoreDefaults = true
@@ -47,6 +47,8 @@ func checkAlternatives(ws *workspace.Workspace, entrypoint *workspace.Entrypoint
 		}
 
 		r := d.evaluate(instance)
+		d.resources = append(d.resources, r)
+
 		if r.class == misspelled {
 			diags = append(diags, r.misspelledTypeError())
 		}
@@ -63,7 +65,12 @@ func checkAlternatives(ws *workspace.Workspace, entrypoint *workspace.Entrypoint
 		}
 	}
 
-	return diags
+	// Whether such a resource has a recipe is for the deployment that enables it to say.
+	d.problems = nil
+	d.report(entrypoint.Owner, diags...)
+	d.markSensitiveLines()
+
+	return d
 }
 
 // An alternativeValidator validates the values that the properties of a resource may or may not

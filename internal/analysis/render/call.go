@@ -65,7 +65,7 @@ func (d *deployment) checkCall(c call) {
 type presenter func(e paramresolver.Expression, result value.Value) value.Value
 
 // resolve is like [paramresolver.Resolver.Resolve], but also handles deferred values in the
-// parameters and in the context. An expression that fails is deferred. That is no error if a
+// parameters and in the context. An expression that fails is deferred. That is not an error if a
 // deployment may replace its parameter.
 func (c call) resolve(present presenter) (value.Value, diag.Diagnostics) {
 	parameters := source.Flatten(c.written.Value)

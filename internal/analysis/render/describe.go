@@ -5,14 +5,61 @@ package render
 
 import (
 	"cmp"
+	"regexp"
+	"slices"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/module"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/workspace"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
 // This file turns a deployment into [Result.Calls].
+
+// requireRecipes reports each resource whose recipe is not in the files.
+func (d *deployment) requireRecipes() {
+	for _, r := range d.resources {
+		if r.missingRecipe != "" {
+			d.block(r.owner, r.typeErrorf(workspace.ErrNeedsInput, "%s", r.missingRecipe))
+		}
+	}
+}
+
+// noteUnevaluatedProperties reports the properties that are shown as code, or not at all. A change
+// to a variable in that code does not change the result.
+func (d *deployment) noteUnevaluatedProperties() {
+	for _, r := range d.resources {
+		if !r.isShown() || r.schema == nil {
+			continue
+		}
+
+		for path, n := range r.Body().Get("properties").Walk() {
+			if s := r.schema.At(path); hasOperation(n.Value) && (s == nil || !s.Sensitive) {
+				d.report(r.owner, diag.Errorf(workspace.ErrCaveat, n.Key,
+					"This value is not evaluated, so a change to it may not show. %s", explain(n.Value)))
+			}
+		}
+	}
+}
+
+// plainName matches the source of a deferred value that only names another, such as ${db[0].id}.
+var plainName = regexp.MustCompile(`^\$\{[\w.?*\[\]]*\}$`)
+
+// hasOperation reports whether v is deferred, and stands for code that may have known operands.
+func hasOperation(v value.Value) bool {
+	deferred, ok := v.(*value.Deferred)
+	if !ok {
+		return false
+	}
+
+	isOperation := func(gap value.Gap) bool { return !plainName.MatchString(gap.Of(deferred.Source)) }
+	if deferred.Gaps == nil {
+		return !plainName.MatchString(deferred.Source)
+	}
+
+	return slices.ContainsFunc(deferred.Gaps, isOperation)
+}
 
 // describeAll returns the elements of [Result.Calls]. display is [Options.Display].
 func (d *deployment) describeAll(display bool) value.Map {
@@ -24,8 +71,6 @@ func (d *deployment) describeAll(display bool) value.Map {
 			all[r.Address] = d.describe(r, display).With(r.displayFields())
 		case r.recipe != nil:
 			all[r.Address] = d.describe(r, display)
-		case r.missingRecipe != "":
-			d.block(r.owner, r.typeErrorf(workspace.ErrNeedsInput, "%s", r.missingRecipe))
 		}
 	}
 

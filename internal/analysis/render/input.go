@@ -4,7 +4,6 @@
 package render
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -38,7 +37,8 @@ func (c call) validate(arguments value.Value) diag.Diagnostics {
 			if isOwn {
 				d := c.inputErrorf(source.Node{Range: written.Key}, "The module has no input %s.", diag.Quote(name))
 				d.Cause, d.Path = ErrNoSuchInput, value.PathOf(name)
-				diags = append(diags, d.Suggest(name, m.InputNames()))
+				d.Sensitive = c.isSensitiveInput(d.Suggest(name, m.InputNames()).Suggestion)
+				diags = append(diags, d)
 			}
 
 		case written.Override != nil || value.Contains(written.Value, value.IsOpen): // a deployment may change it
@@ -77,7 +77,13 @@ func (c call) validateRequired() diag.Diagnostics {
 		return nil
 	}
 
-	missing := c.recipe.Module.MissingInputs(c.written.Keys())
+	// In Terraform, a developer's null leaves the recipe's value (pkg/recipes/terraform/config).
+	names := c.written.Keys()
+	if c.recipe.Kind == module.Terraform {
+		names = append(names, c.recipe.Parameters.Keys()...)
+	}
+
+	missing := c.recipe.Module.MissingInputs(names)
 	if len(missing) == 0 {
 		return nil
 	}
@@ -108,60 +114,66 @@ func (c call) validateContext() diag.Diagnostics {
 
 // validateArgument validates the resolved value of a parameter.
 func (c call) validateArgument(name string, argument value.Value) diag.Diagnostics {
-	var input *module.Input
-	if c.recipe.Module != nil {
-		input = c.recipe.Module.Input(name)
-	}
-
-	isSensitive := input != nil && input.Sensitive || c.readsSensitive(c.written.Get(name))
-
 	var diags diag.Diagnostics
 
-	report := func(inner *value.Path, message string) *diag.Diagnostic {
-		path := value.PathOf(name).Join(inner)
-		origin := c.originOf(path)
-
-		// The keys of a sensitive value may be secret too.
-		for isSensitive && !c.written.At(path).Exists() {
-			path = path.Parent
-		}
-
-		d := c.inputErrorf(origin, "%s", message)
-		d.Path, d.Sensitive = path, isSensitive
-
-		if !c.isPlaceholder(origin) {
-			diags = append(diags, d)
-		}
-
-		return d
-	}
-
 	if inner, opening := module.FindFailingTemplate(argument); opening != "" && c.recipe.Kind == module.Terraform {
-		_ = report(inner, fmt.Sprintf(templateMessage, "this module input"))
+		diags = append(diags, c.argumentErrorf(name, inner, templateMessage, "this module input"))
 	}
 
+	input := c.input(name)
 	if input == nil {
 		return diags
 	}
 
 	for _, violation := range input.Validate(argument) {
-		if isSensitive {
+		if c.isPlaceholder(c.originOf(value.PathOf(name).Join(violation.Path))) {
+			continue
+		}
+
+		if c.isSensitiveArgument(name) {
 			violation.Suggestion, violation.Misspelling = "", ""
 		}
 
-		d := report(violation.Path, violation.Describe("This module input"))
+		d := c.argumentErrorf(name, violation.Path, "%s", violation.Describe("This module input"))
 		d.Suggestion = violation.Suggestion
 
 		if violation.OnlyCase {
 			d.Cause = ErrInputCase
 		}
+
+		diags = append(diags, d)
 	}
 
 	return diags
 }
 
-// originOf returns what the application has written for the value at a path of the parameters. If
-// there is no single such value, it returns the declaration of the resource.
+// input returns the input that a parameter sets, or nil if it or the module is not known.
+func (r *resource) input(name string) *module.Input {
+	if r.recipe == nil || r.recipe.Module == nil {
+		return nil
+	}
+
+	return r.recipe.Module.Input(name)
+}
+
+// argumentErrorf returns an error about the value at a path in a resolved parameter.
+func (c call) argumentErrorf(name string, inner *value.Path, format string, args ...any) *diag.Diagnostic {
+	path := value.PathOf(name).Join(inner)
+
+	d := c.inputErrorf(c.originOf(path), format, args...)
+	d.Path, d.Sensitive = path, c.isSensitiveArgument(name)
+
+	// The keys of a sensitive value may be secret too.
+	for d.Sensitive && !c.written.At(d.Path).Exists() {
+		d.Path = d.Path.Parent
+	}
+
+	return d
+}
+
+// originOf returns what the application has written for the value at a path of the parameters. If it
+// has written several values, the result is the declaration of the resource. If it has written none,
+// the mistake is the recipe's.
 func (c call) originOf(path *value.Path) source.Node {
 	// The path may continue into the result of an expression.
 	var inResult *value.Path
@@ -182,11 +194,19 @@ func (c call) originOf(path *value.Path) source.Node {
 		}
 	}
 
-	if len(origins) != 1 {
+	switch {
+	case len(origins) == 1:
+		return slices.Collect(maps.Values(origins))[0]
+	case len(origins) > 1 || slices.ContainsFunc(c.resultPaths(written), isAboutApplication):
 		return source.Node{Range: c.Range()}
+	default:
+		return written
 	}
+}
 
-	return slices.Collect(maps.Values(origins))[0]
+func isAboutApplication(path *paramresolver.Path) bool {
+	section := recipecontext.SectionOf(path.Text)
+	return section == recipecontext.Application || section == recipecontext.Resource
 }
 
 // resultPaths returns the context paths whose values may end up in a parameter or a part of one.

@@ -16,6 +16,9 @@ type Omission struct {
 	// Name identifies what is missing, and Range is the position that refers to it.
 	Name  string
 	Range diag.Range
+
+	// Advice says how to supply it, if that does not follow from the kind.
+	Advice string
 }
 
 // An OmissionKind says what is missing. Its values appear in the output of commands.
@@ -30,6 +33,8 @@ const (
 	NoModule      OmissionKind = "module"      // the source of a recipe
 	NoInputType   OmissionKind = "input"       // a module input
 	LegacyType    OmissionKind = "legacy"      // a type of Applications.*
+	RemoteModule  OmissionKind = "remote"      // a module that an application calls from a registry
+	NoChoice      OmissionKind = "choice"      // the type of a resource whose recipe depends on a choice
 	NotEvaluated  OmissionKind = "code"        // a Bicep file
 )
 

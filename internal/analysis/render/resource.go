@@ -35,7 +35,7 @@ type resource struct {
 	// These are set if the resource needs a recipe. See [deployment.findRecipe].
 	target        target
 	recipe        *workspace.Recipe
-	missingRecipe string // why the files have no recipe, if that is no error
+	missingRecipe string // why the files have no recipe, if that is not an error
 }
 
 // evaluate returns the resource for an instance. In a cycle of references, it returns a resource

@@ -22,10 +22,15 @@ func (r *resource) mayBeSensitive(path *value.Path) bool {
 	return r.schema.At(path).HasSensitive()
 }
 
-// readsSensitive reports whether a secret property may end up in a parameter. Those of connected
+func (r *resource) isSensitiveInput(name string) bool {
+	input := r.input(name)
+	return input != nil && input.Sensitive
+}
+
+// isSensitiveArgument reports whether a secret may end up in a parameter. Those of connected
 // resources cannot, because Radius does not store them.
-func (c call) readsSensitive(written source.Node) bool {
-	return slices.ContainsFunc(c.resultPaths(written), c.isSensitivePath)
+func (c call) isSensitiveArgument(name string) bool {
+	return c.isSensitiveInput(name) || slices.ContainsFunc(c.resultPaths(c.written.Get(name)), c.isSensitivePath)
 }
 
 func (c call) isSensitivePath(path *paramresolver.Path) bool {
@@ -107,6 +112,12 @@ func (d *deployment) markSensitiveLines() {
 	}
 
 	for _, r := range d.resources {
+		for name, n := range r.Body().At(value.PathOf("properties", "recipe", "parameters")).Fields() {
+			if r.isSensitiveInput(name) {
+				mark(n.Range)
+			}
+		}
+
 		if !r.schema.HasSensitive() {
 			continue
 		}

@@ -202,8 +202,12 @@ func (r *resource) withoutSensitive(name string, s *schema.Schema, v value.Value
 		return r.deferredAt("properties."+name, eval.ErrDeployTime)
 	}
 
-	return s.ReplaceSensitive(v, r.absent(name, "Radius erases the sensitive value of %s, so this is always null. "+
-		"Use the parameter or variable that sets the value instead.", diag.Quote(name)))
+	return s.ReplaceSensitive(v, r.deferredAt("properties."+name, &eval.AbsentError{
+		Cause:  ErrUnsetOutput,
+		IsNull: true,
+		Message: fmt.Sprintf("Radius erases the sensitive value of %s, so this is always null. "+
+			"Use the parameter or variable that sets the value instead.", diag.Quote(name)),
+	}))
 }
 
 const secretAdvice = "Refer to the secret with secretKeyRef and secrets.name instead."

@@ -109,6 +109,7 @@ func (r *resource) validateValue(s *schema.Schema, path *value.Path, n source.No
 
 		d := r.errorAt(at, "%s", v.Describe(cmp.Or(path.Join(v.Path).String(), "properties")))
 		d.Suggestion = v.Suggestion
+		d.Sensitive = isAboutKey(v) && s.At(v.Path.Parent.Child(v.Suggestion)).HasSensitive()
 
 		if !v.IsRejected() && v.Suggestion == "" {
 			d.Cause, d.Severity = ErrIgnoredProperty, diag.Warning
@@ -123,7 +124,7 @@ func (r *resource) validateValue(s *schema.Schema, path *value.Path, n source.No
 // isPlaceholder reports whether n is the blank value of a parameter in a resource that may not be
 // deployed. Whoever switches the resource on is expected to set that parameter too.
 func (r *resource) isPlaceholder(n source.Node) bool {
-	return !r.IsCertain() && n.Exists() && n.Origin.Parameter && value.IsBlank(n.Value)
+	return !r.IsCertain() && n.IsPlaceholder()
 }
 
 func isAboutKey(v schema.Violation) bool {

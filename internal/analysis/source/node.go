@@ -54,12 +54,19 @@ type Node struct {
 
 // Origin describes how a value entered a file.
 type Origin struct {
-	Parameter bool // as the value of a parameter, or as a literal in its default
-	Raw       bool // as a string literal that does not support interpolation
+	Parameter  bool // as the value of a parameter, or as a literal in its default
+	Incomplete bool // as a string that interpolates a parameter whose value is empty
+	Raw        bool // as a string literal that does not support interpolation
 }
 
 // Exists reports whether n has a value, which may be null.
 func (n Node) Exists() bool { return n.Value != nil }
+
+// IsPlaceholder reports whether n is or interpolates the blank value of a parameter. Authors give a
+// parameter such a default when they expect deployments to replace it.
+func (n Node) IsPlaceholder() bool {
+	return n.Origin.Incomplete || n.Origin.Parameter && n.Exists() && value.IsBlank(n.Value)
+}
 
 // AsString returns the value of n, and reports whether it is a known string.
 func (n Node) AsString() (string, bool) {

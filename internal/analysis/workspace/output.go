@@ -5,6 +5,7 @@ package workspace
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/module"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
@@ -43,6 +44,11 @@ func (r *Recipe) mapping() value.Value { return value.Lookup(r.Definition.Value,
 
 // EffectOn returns the effect of the recipe on a top-level property.
 func (r *Recipe) EffectOn(property string) Effect {
+	// Radius builds the image itself (pkg/recipes/driver/bicep/containerimages.go).
+	if strings.EqualFold(r.Type, "Radius.Compute/containerImages") && property == "imageReference" {
+		return Sets
+	}
+
 	if r.MapsOutputs() {
 		return r.effectOf(value.Lookup(r.mapping(), property))
 	}

@@ -82,6 +82,8 @@ func (s *scope) checkDeferredElement(access *syntax.Access, element *value.Defer
 	switch absent := absenceOf(element); {
 	case absent != nil && access.Safe:
 		return ErrDeployTime
+	case absent != nil && absent.IsNull:
+		return s.errorf(errors.Join(absent.Cause, errReadsNull), access, "%s", absent.Message)
 	case absent != nil:
 		return s.errorf(absent.Cause, access, "%s", absent.Message)
 	case element.Source == "": // the access is the only source code to show

@@ -72,7 +72,13 @@ func (e *SecureParameterError) Error() string { return "parameter " + e.Name + "
 type AbsentError struct {
 	Cause   error
 	Message string
+
+	// IsNull reports whether the element exists but is null, so that "??" makes reading it valid too.
+	IsNull bool
 }
+
+// errReadsNull is a further cause of the error for reading such a null.
+var errReadsNull = errors.New("reads null")
 
 // Error implements the error interface.
 func (e *AbsentError) Error() string { return e.Message }

@@ -120,8 +120,8 @@ var tested = `
 			`The file "missing.json" was not passed, so the values from it are not checked. Pass that file too.`,
 		},
 		{
-			"loadYamlContent('b.json')", eval.ErrSkipped, "loadYamlContent('b.json')",
-			"The result of loadYamlContent is not evaluated, so it is not checked.",
+			"loadFileAsBase64('b.json')", eval.ErrSkipped, "loadFileAsBase64('b.json')",
+			"The result of loadFileAsBase64 is not evaluated, so it is not checked.",
 		},
 		{
 			"empty(options) ? fail('Pass options.') : 1", eval.ErrSkipped, "fail('Pass options.')",

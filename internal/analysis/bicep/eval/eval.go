@@ -79,8 +79,8 @@ type Files interface {
 	// Parse returns the syntax tree of a file, and the same one each time.
 	Parse(*source.File) *syntax.File
 
-	// ParseYAML returns the only document of a YAML file, or the zero node if it has errors.
-	ParseYAML(*source.File) source.Node
+	// ParseYAML returns the documents of a YAML file and its errors, and the same ones each time.
+	ParseYAML(*source.File) ([]source.Node, diag.Diagnostics)
 }
 
 // An Inspection is an operation whose result depends on the contents of a string.

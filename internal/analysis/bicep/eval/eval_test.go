@@ -16,6 +16,7 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/bicep/eval"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/bicep/syntax"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/yaml"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/fixture"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
@@ -174,7 +175,9 @@ func FuzzEval(f *testing.F) {
 	})
 }
 
-func (fileSet) ParseYAML(*source.File) source.Node { return source.Node{} }
+func (fileSet) ParseYAML(file *source.File) ([]source.Node, diag.Diagnostics) {
+	return yaml.Parse(file)
+}
 
 func TestOnInspect(t *testing.T) {
 	config := eval.Config{OnInspect: func(eval.Inspection) error { return eval.ErrDeployTime }}

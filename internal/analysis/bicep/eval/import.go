@@ -6,6 +6,7 @@ package eval
 import (
 	"errors"
 	"io/fs"
+	"strings"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/bicep/syntax"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
@@ -99,11 +100,38 @@ func (s *scope) evalLoad(call *syntax.Call) (source.Node, error) {
 	}
 
 	if call.Name == "loadYamlContent" && len(call.Args) == 1 {
-		if document := s.config.Files.ParseYAML(file); document.Exists() {
-			return document, nil
+		documents, errs := s.config.Files.ParseYAML(file)
+		if len(errs) > 0 {
+			return source.Node{}, errs[0]
+		}
+
+		// Bicep's YAML library does not expand merge keys.
+		if len(documents) == 1 && !strings.Contains(file.Text, "<<:") {
+			if err := s.at(call).payToRead(documents[0]); err != nil {
+				return source.Node{}, err
+			}
+
+			return withoutAmbiguousScalars(file, documents[0]), nil
 		}
 	}
 
 	return source.Node{}, s.errorf(ErrSkipped, call,
 		"The result of %s is not evaluated, so it is not checked.", call.Name)
+}
+
+// withoutAmbiguousScalars defers the values of a document that YAML libraries read differently: an
+// empty one, and any number that is not a plain integer, such as 1.10, 0755 or 1e3.
+func withoutAmbiguousScalars(file *source.File, document source.Node) source.Node {
+	return document.WithValue(value.Transform(document.Value, func(path *value.Path, leaf value.Value) value.Value {
+		written := file.Code(document.At(path).Range)
+		number, isNumber := leaf.(value.Number)
+		_, looksNumeric := value.ParseNumber(written)
+
+		isPlainInteger := isNumber && number.IsInt() && value.Display(number) == written
+		if (isNumber || looksNumeric) && !isPlainInteger || value.IsNull(leaf) && written != "null" {
+			return &value.Deferred{Source: "${" + written + "}", Reason: ErrUnsupported}
+		}
+
+		return nil
+	}))
 }

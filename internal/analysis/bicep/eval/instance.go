@@ -342,7 +342,12 @@ func (e *Evaluator) Outputs() source.Node {
 
 	outputs := source.NewObject()
 	for _, output := range syntax.DeclsOf[*syntax.Output](e.file) {
-		outputs.Fields[output.Symbol()] = e.Eval(output.Value)
+		n := e.Eval(output.Value)
+		if e.config.OmitSecure && e.IsSecure(output) && len(Diagnostics(n)) == 0 {
+			n = nodeOf(&value.Deferred{Reason: ErrDeployTime})
+		}
+
+		outputs.Fields[output.Symbol()] = n
 	}
 
 	return nodeOf(outputs)

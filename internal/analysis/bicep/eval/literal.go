@@ -25,7 +25,9 @@ func (s *scope) buildString(literal *syntax.String, interpolate func(syntax.Expr
 	for _, chunk := range literal.Chunks {
 		switch {
 		case chunk.Expr != nil:
-			b.Interpolate(interpolate(chunk.Expr), chunk.Range)
+			part := interpolate(chunk.Expr)
+			origin.Incomplete = origin.Incomplete || part.IsPlaceholder()
+			b.Interpolate(part, chunk.Range)
 
 		case chunk.Escape:
 			b.Append(source.Node{Value: value.String(chunk.Text), Range: chunk.Range, Origin: origin})

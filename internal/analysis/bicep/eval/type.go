@@ -27,6 +27,12 @@ func (e *Evaluator) ParamSchema(param *syntax.Param, fallback *schema.Schema) *s
 	return e.schemaOf(syntax.TypeMember{Decorators: param.Decorators, Type: param.Type}, fallback)
 }
 
+// IsSecure reports whether an output is marked @secure(), itself or through the type of a string.
+func (e *Evaluator) IsSecure(output *syntax.Output) bool {
+	s := e.schemaOf(syntax.TypeMember{Type: output.Type}, nil)
+	return output.Decorators.Find("secure") != nil || s.Sensitive && s.Kind == value.KindString
+}
+
 func (e *Evaluator) schemaOf(member syntax.TypeMember, fallback *schema.Schema) *schema.Schema {
 	if s := e.schemas[member.Type]; s != nil && member.Type != nil {
 		return s

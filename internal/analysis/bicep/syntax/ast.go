@@ -104,6 +104,7 @@ type (
 	Output struct {
 		decl
 		Decorators Decorators
+		Type       Type
 		Value      Expr
 	}
 

@@ -126,10 +126,10 @@ func (p *parser) parseOutput(decorators Decorators) *Output {
 	// An output is not a symbol, so a broken one must not shadow anything.
 	keyword := p.next()
 	name := p.expectName().text
-	p.parseOptionalType()
+	declared := p.parseOptionalType()
 	initializer := p.parseInitializer()
 
-	return &Output{decl: decl{p.rangeFrom(keyword), name}, Decorators: decorators, Value: initializer}
+	return &Output{decl: decl{p.rangeFrom(keyword), name}, Decorators: decorators, Type: declared, Value: initializer}
 }
 
 // func := "func" name "(" ( name type ","? )* ")" type "=>" expression

@@ -234,7 +234,7 @@ func TestParseTrees(t *testing.T) {
 		{"param p\nparam q a<\nb\n[]>", "Param(),Param(Derived(OfResource))"},
 		{"var v = '${(a.b)}'", "Var(String(Chunk(Access(a String(Chunk(b))))))"},
 		{"resource r 'x:A/b@1' existing = if (c) d", "Resource(Resource(A/b 1) Existing c d)"},
-		{"module m 'a' = if (b) c\noutput o int = d", "Module(Constant(a) b c),Output(d)"},
+		{"module m 'a' = if (b) c\noutput o int = d", "Module(Constant(a) b c),Output(Named(int) d)"},
 		{"import { a as b } from 'c'\nimport * as d from 'e'", "Import(Constant(c) a),Import(Constant(e) Wildcard)"},
 		{"import 'a@1' as b\nextension b\nusing 'c'", "Opaque()"},
 	}
