@@ -15,10 +15,16 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 )
 
+// The directories below the root of a cache that have the modules.
+const (
+	bicepModules     = "br"
+	terraformModules = ".terraform/modules"
+)
+
 // A moduleCache finds the modules that bicep restore and terraform get have downloaded.
 type moduleCache struct {
-	bicep     []string // directories with a subdirectory for each registry
-	terraform []installedModule
+	roots     []string
+	installed []installedModule
 	note      func(string)
 }
 
@@ -32,25 +38,24 @@ type installedModule struct {
 // openModuleCache opens the given directories, each of which must be Bicep's cache or one in which
 // terraform get has run. note receives the reasons why a module in them is not used.
 func openModuleCache(directories []string, note func(string)) (*moduleCache, error) {
-	c := &moduleCache{note: note}
+	c := &moduleCache{roots: directories, note: note}
 
-	for _, directory := range directories {
-		registries := filepath.Join(directory, "br")
-		manifest, err := os.ReadFile(filepath.Join(directory, ".terraform", "modules", "modules.json"))
-
-		var installed struct{ Modules []installedModule }
-
-		hasTerraform := err == nil && json.Unmarshal(manifest, &installed) == nil
-		if !hasTerraform && !isDirectory(registries) {
+	for _, root := range directories {
+		if !isDirectory(filepath.Join(root, bicepModules)) && !isDirectory(filepath.Join(root, terraformModules)) {
 			return nil, diag.Newf("%s is not a module cache. Pass ~/.bicep after bicep restore, "+
-				"or the directory in which terraform get has run.", diag.Quote(directory))
+				"or the directory in which terraform get has run.", diag.Quote(root))
 		}
 
-		c.bicep = append(c.bicep, registries)
+		var manifest struct{ Modules []installedModule }
 
-		for _, m := range installed.Modules {
-			m.root = directory
-			c.terraform = append(c.terraform, m)
+		contents, err := os.ReadFile(filepath.Join(root, terraformModules, "modules.json"))
+		if err != nil || json.Unmarshal(contents, &manifest) != nil {
+			continue // see locateTerraform
+		}
+
+		for _, m := range manifest.Modules {
+			m.root = root
+			c.installed = append(c.installed, m)
 		}
 	}
 
@@ -84,11 +89,21 @@ func (c *moduleCache) find(language module.Language, source string) *module.Modu
 // locateTerraform returns the directory of a module, or "". Terraform normalizes the sources that it
 // records, so only the key is certain to match.
 func (c *moduleCache) locateTerraform(d download) string {
-	for _, m := range c.terraform {
+	for _, m := range c.installed {
 		isSame := m.Source == d.Source || d.Version != "" && strings.HasSuffix(m.Source, "/"+d.Source)
 
 		location := filepath.Join(m.root, m.Dir)
 		if (m.Key == d.Key || isSame && m.Version == d.Version) && existsBelow(m.root, location) {
+			return location
+		}
+	}
+
+	// After any error, Terraform keeps what it has downloaded, but may write no manifest.
+	address, _, _ := strings.Cut(strings.Replace(d.Source, "://", ":", 1), "?")
+	_, subdirectory, _ := strings.Cut(address, "//")
+
+	for _, root := range c.roots {
+		if location := filepath.Join(root, terraformModules, d.Key, subdirectory); existsBelow(root, location) {
 			return location
 		}
 	}
@@ -107,9 +122,10 @@ func (c *moduleCache) locateBicep(d download) string {
 	}
 
 	escape := strings.NewReplacer(":", "$", "/", "$").Replace
+	directory := filepath.Join(escape(strings.ToLower(registry)), escape(repository), version)
 
-	for _, root := range c.bicep {
-		location := filepath.Join(root, escape(strings.ToLower(registry)), escape(repository), version, "main.json")
+	for _, root := range c.roots {
+		location := filepath.Join(root, bicepModules, directory, "main.json")
 		if existsBelow(root, location) {
 			return location
 		}
