@@ -63,9 +63,7 @@ func (r *resource) mask(path *value.Path, v value.Value) value.Value {
 		return v
 	case r.schema == nil:
 		return placeholder(path, errMayBeSensitive)
-
-	// The source code of a deferred value may contain the secret.
-	case s.Sensitive || value.IsDeferred(v):
+	case s.Sensitive:
 		return placeholder(path, errSensitive)
 
 	case n.IsArray():
@@ -88,7 +86,7 @@ func (r *resource) mask(path *value.Path, v value.Value) value.Value {
 
 		return elements
 
-	default:
+	default: // a deferred value, whose source code may contain the secret
 		return placeholder(path, errSensitive)
 	}
 }
