@@ -74,6 +74,7 @@ func TestSensitivePathsNearMisses(t *testing.T) {
 		{"auth.passwd", "dns", ""},
 		{"auth.passwd", "auth.password != null", ""},
 		{"dsn", "dns", ""},
+		{"dsn.key", "dns", ""},
 		{"key", "tags", ""},
 		{"pin", "pins", ""},
 		{"token", "tokenUrl", ""},

@@ -16,6 +16,7 @@ func TestTypesArePreserved(t *testing.T) {
 	const (
 		name       = "{{context.resource.name}}"
 		port       = "{{context.resource.properties.port}}"
+		later      = "{{context.resource.properties.later}}"
 		portNumber = json.Number("5432")
 	)
 
@@ -24,9 +25,14 @@ func TestTypesArePreserved(t *testing.T) {
 		nullString     = tftypes.NewValue(tftypes.String, nil)
 		emptyList      = tftypes.NewValue(tftypes.List{ElementType: tftypes.Bool}, []tftypes.Value{})
 		largeInteger   = tftypes.NewValue(tftypes.Number, new(big.Float).SetUint64(18446744073709551557))
+		partlyKnown    = mapOf(object{"b": tuple{unknownString}})
+		unknownMap     = unknownOf(mapOf(object{"b": portNumber}).Type())
 		unknownNumber  = unknownOf(tftypes.Number)
 		unknownDynamic = unknownOf(tftypes.DynamicPseudoType)
 	)
+
+	nested := func(leaf tftypes.Type) any { return unknownOf(mapOf(object{"b": tuple{unknownOf(leaf)}}).Type()) }
+	properties := object{"port": portNumber, "later": unknownDynamic, "map": unknownMap}
 
 	tests := map[string]struct{ parameters, want any }{
 		"map of strings":              {mapOf(name), mapOf("orders")},
@@ -44,11 +50,19 @@ func TestTypesArePreserved(t *testing.T) {
 		"unknown number":              {object{"a": unknownNumber}, object{"a": unknownNumber}},
 		"list with an unknown string": {stringList(unknownString, name), stringList(unknownString, "orders")},
 		"set with an unknown string":  {stringSet(unknownString, name), unknownDynamic},
+
+		"unknown strings in elements": {partlyKnown, partlyKnown},
+		"map with an unknown result":  {mapOf(later), unknownDynamic},
+		"list with an unknown result": {stringList(later), unknownDynamic},
+		"mixed set with an unknown":   {stringSet(unknownString, port), unknownDynamic},
+		"unknown without strings":     {nested(tftypes.Bool), nested(tftypes.Bool)},
+		"unknown with strings":        {nested(tftypes.String), unknownDynamic},
+		"element of an unknown":       {"{{context.resource.properties.map.a.b}}", unknownNumber},
 	}
 
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
-			got, err := callRaw(t, "resolve", contextWith(object{"port": portNumber}), test.parameters)
+			got, err := callRaw(t, "resolve", contextWith(properties), test.parameters)
 			if err != nil {
 				t.Fatal(err.Text)
 			}

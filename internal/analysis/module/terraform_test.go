@@ -35,6 +35,7 @@ func TestFunctions(t *testing.T) {
 		`replace("a/b", "/", "") == "ab" && replace("ab", "/[a]/", "") == "b"`,
 		`startswith("ab", "a") && endswith("ab", "b") && !strcontains("ab", "c")`,
 		`format("%03d", 1) == "001" && formatlist("%s!", ["a"])[0] == "a!"`,
+		`lookup({ a = 1 }, "a", var.other) == 1`,
 		`sum([1, "2"]) == 3 && !can(sum([]))`,
 		`!startswith("abc", "b") && !endswith("abc", "b") && strcontains("abc", "b")`,
 		`!alltrue([false, true]) && anytrue([true, false]) && !anytrue([false])`,
