@@ -118,6 +118,8 @@ func resemblesWord(word, candidate string) bool {
 func Words(name string) []string {
 	var spaced strings.Builder
 
+	spaced.Grow(2 * len(name)) // at most one space for each letter
+
 	previous := ' '
 	for _, r := range name {
 		if unicode.IsUpper(r) && !unicode.IsUpper(previous) {
