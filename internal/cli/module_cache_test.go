@@ -12,6 +12,7 @@ import (
 
 func TestModuleCacheLocations(t *testing.T) {
 	keyed, _ := newDownload(module.Terraform, "github.com/a/b")
+	unlisted, _ := newDownload(module.Terraform, "git::https://a.io/z//sub?ref=v1")
 	cache := moduleCache{roots: []string{"cache"}, installed: []installedModule{
 		{Source: "registry.terraform.io/acme/db/aws", Version: "1.0", Dir: "registry", root: "cache"},
 		{Source: "git::https://a.io/x/y?ref=a:b", Dir: "git", root: "cache"},
@@ -30,6 +31,7 @@ func TestModuleCacheLocations(t *testing.T) {
 		{module.Bicep, "a.io/x", "br/a.io/x/latest$", true},
 		{module.Bicep, "a.io/x:V1-RC", "br/a.io/x/V1-RC$19", true},
 		{module.Bicep, "a.io/x@sha256:ab", "br/a.io/x/sha256#ab", true},
+		{module.Bicep, "a.io/x:1@sha256:cd", "br/a.io/x/sha256#cd", true},
 		{module.Bicep, "a.io/x:2", "br/a.io/x/1$", false},
 		{module.Bicep, "a.io/x y:1", "br/a.io/x y/1$", false},
 		{module.Terraform, "acme/db/aws:1.0", "registry", true},
@@ -37,6 +39,7 @@ func TestModuleCacheLocations(t *testing.T) {
 		{module.Terraform, "me/db/aws:1.0", "registry", false},
 		{module.Terraform, "git::https://a.io/x/y?ref=a:b", "git", true},
 		{module.Terraform, "github.com/a/b", "keyed", true},
+		{module.Terraform, unlisted.Source, ".terraform/modules/" + unlisted.Key + "/sub", true},
 		{module.Terraform, "a/b.git", "keyed", false},
 		{module.Terraform, "outside", "..", false},
 		{"helm", "github.com/a/b", "keyed", false},

@@ -188,6 +188,13 @@ func TestMisspelledPathAmongManyProperties(t *testing.T) {
 			"If the property is optional, set it to null in the context. Did you mean \"high_availability\"?\n")
 }
 
+func TestMisplacedPropertyInCondition(t *testing.T) {
+	checkDiagnostics(t, fixture.Value(t, `{"resource": {"public": true}}`),
+		"{{context.resource.properties.public ? 1 : 2}}",
+		"warning: context.resource.properties.public is not set. "+
+			"context.resource.public is at the wrong level. Move it to context.resource.properties.public.\n")
+}
+
 func TestStrictPaths(t *testing.T) {
 	properties := value.MapOf(fixture.Value(t, `{"size": "S", "note": null, "config": {"tier": null}, "a.b": null}`))
 	properties["later"] = value.UnknownOf(value.KindObject)

@@ -9,9 +9,8 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-testing/knownvalue"
 
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/fixture"
-
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/acctest"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/fixture"
 )
 
 func TestAccRenderFunction(t *testing.T) {
@@ -85,4 +84,15 @@ func TestRenderFunctionMatchesResolve(t *testing.T) {
 			checkEqual(t, lookup(rendered, symbol, "parameters"), want)
 		})
 	}
+}
+
+func TestRenderFunctionResourceGroup(t *testing.T) {
+	const file = `param environment string
+resource db 'Acme.Data/ledgers@1' = { name: 'orders', properties: { environment: environment } }
+resource pack 'Radius.Core/recipePacks@2025-08-01-preview' = { name: 'shop', properties: { recipes: {
+  'Acme.Data/ledgers': { kind: 'bicep', source: 'example.com/ledgers:1', parameters: { id: '{{context.resource.id}}' } }
+} } }`
+
+	checkEqual(t, lookup(call(t, "render", file, object{"resource_group": "shop"}), "db", "parameters", "id"),
+		"/planes/radius/local/resourcegroups/shop/providers/Acme.Data/ledgers/orders")
 }

@@ -246,3 +246,22 @@ func TestPathRules(t *testing.T) {
 		},
 	})
 }
+
+func TestPathOfAMissingProvider(t *testing.T) {
+	environment := environmentWith("prod", "recipePacks: [pack.id], providers: { kubernetes: { namespace: 'a' } }")
+
+	for expression, isAlwaysRead := range map[string]bool{
+		`!context.aws.region`:                       true,
+		`context.aws.region && $.label`:             true,
+		`$.label == context.aws.region ? 1 : 2`:     true,
+		`$.label && context.aws.region`:             false,
+		`$.label == "aws" ? context.aws.region : 1`: false,
+	} {
+		want := ""
+		if isAlwaysRead {
+			want = "no-such-path context.aws.region"
+		}
+
+		checkFindings(t, want, "", packWith(bicepRecipe+"parameters: { a: '{{"+expression+"}}' }")+environment)
+	}
+}

@@ -54,6 +54,17 @@ func TestModuleInputs(t *testing.T) {
 		})
 	}
 
+	t.Run("connection", func(t *testing.T) {
+		platform := platformWith("parameters: { n: '{{context.resource.connections.peer.name}}' }")
+		application := declare("other", "servers", "", "") + cache("db", "connections: { peer: { source: other.id } }")
+		checkProblems(t, loadApplication(t, application, platform, number), invalid+"{")
+	})
+
+	t.Run("on the line of a secret input", func(t *testing.T) {
+		db := cache("db", "size: 'X', "+own("n: 1"))
+		checkProblems(t, loadApplication(t, db, platformWith(""), secret), "invalid resource at 'X' (sensitive)")
+	})
+
 	t.Run("placeholder", func(t *testing.T) {
 		platform := platformWith("parameters: { " + label + " }")
 		checkProblems(t, loadApplication(t, cacheIf("flag", "db", "label: blank"), platform, number), "")
