@@ -5,6 +5,8 @@ package paramresolver_test
 
 import (
 	"testing"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
 )
 
 func TestInvalidPaths(t *testing.T) {
@@ -60,4 +62,21 @@ func TestInvalidPaths(t *testing.T) {
 		{"{{⟦context.resource.properties⟧}}", "Select one of the properties, as in context.resource.properties.size."},
 		{"{{context.resource⟦.⟧ name}}", "A name is missing after this dot."},
 	})
+}
+
+func TestSuggestPath(t *testing.T) {
+	for name, want := range map[string]string{
+		"resource.name":        "context.resource.name",
+		"properties.size":      "context.resource.properties.size",
+		"connections.db.id":    "context.resource.connections.db.id",
+		"ctx.resource.name":    "context.resource.name",
+		"contxt.Resource.name": "context.resource.name",
+		"ctx.other":            "",
+		"values.resource.name": "",
+		"resource":             "",
+	} {
+		if got := paramresolver.SuggestPath(name); got != want {
+			t.Errorf("SuggestPath(%q) = %q, want %q", name, got, want)
+		}
+	}
 }

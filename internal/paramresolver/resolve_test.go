@@ -98,3 +98,30 @@ func TestIsReplacedByString(t *testing.T) {
 		}
 	}
 }
+
+func TestKindOfAnUnknownResult(t *testing.T) {
+	properties := value.Map{"later": value.UnknownOf(value.KindBool)}
+	resolver := paramresolver.Resolver{Context: value.Map{"resource": value.Map{"properties": properties}}}
+
+	for branches, want := range map[string]value.Kind{
+		`1 : 2`:                  value.KindNumber,
+		`1 : null`:               value.KindNumber,
+		`1 : context.aws.region`: value.KindNumber,
+		`1 : "a"`:                value.KindAny,
+	} {
+		got, diags := resolver.Resolve(value.String("{{context.resource.properties.later ? " + branches + "}}"))
+		if !value.IsUnknown(got) || got.Kind() != want {
+			t.Errorf("%s: got %v with %v, want an unknown %v", branches, got, diags, want)
+		}
+	}
+}
+
+func TestNullEqualsOnlyNull(t *testing.T) {
+	null := value.Null{}
+
+	for _, other := range []value.Value{value.String(value.Format(null)), value.String(""), value.Bool(false)} {
+		if paramresolver.LooseEqual(other, null) || paramresolver.LooseEqual(null, other) {
+			t.Errorf("%#v equals null", other)
+		}
+	}
+}

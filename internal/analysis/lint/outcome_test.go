@@ -236,3 +236,13 @@ func TestValidVariationsPass(t *testing.T) {
 		}
 	}
 }
+
+func TestReportCountsDeclarations(t *testing.T) {
+	platform := packWith(bicepRecipe) +
+		environmentWith("dev", "recipePacks: [pack.id]") + environmentWith("prod", "recipePacks: [pack.id]")
+
+	report, err := lint.Check(load(t, nil, map[string]string{"a.bicep": platform}), lint.Options{})
+	if err != nil || report.Recipes != 1 || report.Environments != 2 || report.Resources != 0 {
+		t.Errorf("got %+v and %v, want 1 recipe, 2 environments and no resource", report, err)
+	}
+}

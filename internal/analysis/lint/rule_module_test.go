@@ -19,6 +19,7 @@ func TestRecipeAgainstModule(t *testing.T) {
 	for _, test := range []struct{ module, fields, want string }{
 		{short, "parameters: { a: '{{$.size}}' }", "invalid-input '{{$.size}}'"},
 		{short, `parameters: { a: '{{$.size == "small" ? "s" : $.size}}' }`, ""},
+		{allowed, `parameters: { a: '{{$.label == null ? "Small" : $.label}}' }`, ""},
 		{short, "parameters: { a: 'long', ...open }", ""},
 		{short, "parameters: { ...open }", ""},
 		{short, "", "missing-input 'Acme.Data/caches'"},

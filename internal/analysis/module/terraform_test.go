@@ -9,6 +9,7 @@ import (
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/module"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/fixture"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
@@ -88,6 +89,22 @@ func TestFailingTemplate(t *testing.T) {
 	} {
 		if got := module.FailingTemplate(value.Text{Source: template}); got != want {
 			t.Errorf("FailingTemplate(%q) = %q, want %q", template, got, want)
+		}
+	}
+}
+
+func TestEvaluateTemplatesRemovesEscapes(t *testing.T) {
+	got := module.EvaluateTemplates(fixture.Value(t, `{"$${a}": [{"%%{b}": "$${c}"}, 1]}`))
+	if want := fixture.Value(t, `{"${a}": [{"%{b}": "${c}"}, 1]}`); !value.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
+func TestIncompleteValidationIsSkipped(t *testing.T) {
+	for _, argument := range []string{`condition = false`, `error_message = "No."`} {
+		m := parse(t, source.NewFile("main.tf", "variable v {\nvalidation {\n"+argument+"\n}\n}"))
+		if got := m.Input("v").Validate(value.Int(1)); len(got) > 0 {
+			t.Errorf("with only %s: violations = %v, want none", argument, got)
 		}
 	}
 }

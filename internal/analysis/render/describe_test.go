@@ -5,6 +5,7 @@ package render_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -95,4 +96,18 @@ func display(t *rapid.T, files map[string]string) string {
 	}
 
 	return b.String()
+}
+
+func TestOnlyCreatedResourcesAreDisplayed(t *testing.T) {
+	application := cache("db", "") + declare("manual", "servers", "", "") +
+		"resource old 'Acme.Data/caches@2026-01-01' existing = { name: 'old' }\n" +
+		"resource site 'Microsoft.Web/sites@2024-04-01' = { name: 'site' }\n"
+	ws := loadApplication(t, application, platformWith(""), "")
+
+	for display, want := range map[bool][]string{false: {"db"}, true: {"db", "manual"}} {
+		result := render.Application(ws, render.Options{Display: display})
+		if got := result.Calls.Keys(); !slices.Equal(got, want) {
+			t.Errorf("with Display %t: resources = %v, want %v", display, got, want)
+		}
+	}
 }

@@ -4,6 +4,7 @@
 package workspace_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/module"
@@ -44,6 +45,19 @@ func TestEffectOfOutputs(t *testing.T) {
 		r := ws.Packs[0].Recipes[0]
 		expect(t, test.outputs+test.module,
 			[]any{r.EffectOn("host"), r.MayReturnSecrets()}, []any{test.want, test.secrets})
+	}
+}
+
+func TestRadiusSetsTheReferenceOfAnImage(t *testing.T) {
+	for resourceType, want := range map[string]workspace.Effect{
+		"Radius.Compute/containerImages": workspace.Sets,
+		"Acme.Compute/containerImages":   workspace.Leaves,
+	} {
+		pack := strings.Replace(packWith("outputs: { port: 'port' }"), "A.B/c", resourceType, 1)
+		r := loadFiles(t, files{"a.bicep": pack}, workspace.Options{}).Packs[0].Recipes[0]
+
+		expect(t, resourceType, r.EffectOn("imageReference"), want)
+		expect(t, resourceType, r.EffectOn("tag"), workspace.Leaves)
 	}
 }
 
