@@ -241,8 +241,17 @@ func TestReportCountsDeclarations(t *testing.T) {
 	platform := packWith(bicepRecipe) +
 		environmentWith("dev", "recipePacks: [pack.id]") + environmentWith("prod", "recipePacks: [pack.id]")
 
-	report, err := lint.Check(load(t, nil, map[string]string{"a.bicep": platform}), lint.Options{})
-	if err != nil || report.Recipes != 1 || report.Environments != 2 || report.Resources != 0 {
-		t.Errorf("got %+v and %v, want 1 recipe, 2 environments and no resource", report, err)
+	const application = `param environment string
+resource db 'Acme.Data/caches@2026-01-01' = { name: 'db', properties: { environment: environment } }`
+
+	inputs := map[string]string{"platform.bicep": platform, "app.bicep": application, "types.yaml": cachesManifest}
+
+	report, err := lint.Check(load(t, nil, inputs), lint.Options{})
+	if err != nil || report.Recipes != 1 || report.Environments != 2 || report.Resources != 1 {
+		t.Errorf("got %+v and %v, want 1 recipe, 2 environments and 1 resource", report, err)
+	}
+
+	if got := report.Omissions; len(got) != 1 || got[0].Kind != render.NoModule || got[0].Name != "a.io/m:1" {
+		t.Errorf("omissions = %v, want only the module", got)
 	}
 }

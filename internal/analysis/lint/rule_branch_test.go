@@ -15,6 +15,17 @@ func TestBranchRules(t *testing.T) {
 			want:      []mark{{"unreachable-branch", 34, `"x"`}},
 		},
 		{
+			name: "the other values of an enum are passed on",
+			parameter: `{{$.letter == null ? "none" : ` +
+				`$.letter == "a" || $.letter == "b" || $.letter == "c" || $.letter == "d" ? "first" : ` +
+				`$.letter == "e" || $.letter == "f" || $.letter == "g" ? "second" : ` +
+				`$.letter == "h" || $.letter == "i" || $.letter == "j" ? "third" : $.letter}}`,
+		},
+		{
+			name:      "a sibling tested before a nested default",
+			parameter: `{{$.config.zone || $.config.plan == "low" ? 1 : 2}}`,
+		},
+		{
 			name:      "the same value twice",
 			parameter: `{{$.size == "S" ? "a" : $.size == "S" ? "b" : $.size == "M" ? "c" : "d"}}`,
 			want:      []mark{{"unreachable-branch", 40, `"b"`}},

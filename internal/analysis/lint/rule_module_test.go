@@ -74,3 +74,8 @@ func TestOnlyALaterSpreadOverwrites(t *testing.T) {
 		checkFindings(t, want, "", "var v = { a: 2 }\n"+packWith(bicepRecipe+"parameters: { "+keys+" }"))
 	}
 }
+
+func TestAnyEnvironmentMaySetTheInputOfAnUnattachedPack(t *testing.T) {
+	environment := environmentWith("prod", "recipeParameters: { 'Acme.Data/caches': { a: 'x' } }")
+	checkFindings(t, "", "param a string", packWith(bicepRecipe)+environment)
+}

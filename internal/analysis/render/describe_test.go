@@ -111,3 +111,12 @@ func TestOnlyCreatedResourcesAreDisplayed(t *testing.T) {
 		}
 	}
 }
+
+func TestUnevaluatedPropertyIsNotedUnlessSensitive(t *testing.T) {
+	for property, want := range map[string]int{"label": 1, "password": 0} {
+		ws := loadApplication(t, cache("db", property+": toUpper(text)"), platformWith(""), "")
+		if got := render.Application(ws, render.Options{Display: true}).Problems; len(got) != want {
+			t.Errorf("%s: problems = %v, want %d", property, got, want)
+		}
+	}
+}

@@ -65,6 +65,11 @@ func TestModuleInputs(t *testing.T) {
 		checkProblems(t, loadApplication(t, db, platformWith(""), secret), "invalid resource at 'X' (sensitive)")
 	})
 
+	t.Run("on the line of a property for a secret input", func(t *testing.T) {
+		ws := loadApplication(t, cache("db", "label: 'x', other: 1"), platformWith("parameters: { "+label+" }"), secret)
+		checkProblems(t, ws, "ignored property at other (sensitive); "+invalid+"'x' (sensitive)")
+	})
+
 	t.Run("placeholder", func(t *testing.T) {
 		platform := platformWith("parameters: { " + label + " }")
 		checkProblems(t, loadApplication(t, cacheIf("flag", "db", "label: blank"), platform, number), "")

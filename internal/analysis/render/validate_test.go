@@ -182,3 +182,11 @@ func TestRegistryModuleMayHideResources(t *testing.T) {
 		}
 	}
 }
+
+func TestResourceIsCountedOnce(t *testing.T) {
+	platform := platformWith("") + environmentWith("dev", "recipePacks: [caches.id]")
+
+	if got := render.Check(loadApplication(t, cache("db", ""), platform, "")).Checked; len(got) != 1 {
+		t.Errorf("%d resources were checked, want 1", len(got))
+	}
+}

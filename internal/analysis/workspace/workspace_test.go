@@ -5,6 +5,7 @@ package workspace_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -81,4 +82,12 @@ resource pack 'Radius.Core/recipePacks@2025-08-01-preview' = {
 	if zone := ws.Packs[1].Recipes[0].Parameters.Get("zone").Value; zone != value.String("north") {
 		t.Errorf("zone = %v, want north", zone)
 	}
+}
+
+func TestTypeWithARecipeIsNotForeign(t *testing.T) {
+	pack := strings.Replace(packWith(""), "A.B/c", "Oracle.Database/schemas", 1)
+	ws := loadFiles(t, files{"a.bicep": pack}, workspace.Options{})
+
+	expect(t, "with a recipe", ws.IsForeignType("Oracle.Database/schemas"), false)
+	expect(t, "without a recipe", ws.IsForeignType("Oracle.Database/clusters"), true)
 }
