@@ -69,9 +69,11 @@ func (c *moduleCache) find(language module.Language, source string) *module.Modu
 		return nil
 	}
 
-	location := c.locateTerraform(d)
+	var location string
 	if language == module.Bicep {
 		location = c.locateBicep(d)
+	} else {
+		location = c.locateTerraform(d)
 	}
 
 	if location == "" {

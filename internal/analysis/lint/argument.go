@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"iter"
 	"slices"
-	"strings"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/matrix"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/schema"
@@ -209,7 +208,7 @@ func (arg *argument) anyResult(n paramresolver.Node) value.Value {
 		return deferredResult(value.KindAny)
 	case read.Property != "":
 		return deferredResult(matrix.SchemaOf(arg.schema, n).Kind)
-	case strings.HasSuffix(read.Text, ".resourceNameHash"):
+	case read.IsNameHash():
 		return recipecontext.ExampleHash
 	default:
 		return deferredResult(value.KindString)

@@ -30,7 +30,7 @@ type Space struct {
 }
 
 // NewSpace enumerates the resources for the given expressions, unless there are more than limit
-// combinations. schema describes the properties, and may be nil.
+// combinations. declared describes the properties, and may be nil.
 func NewSpace(declared *schema.Schema, limit int, roots ...paramresolver.Node) *Space {
 	s := &Space{Variables: findVariables(declared, roots), schema: declared}
 

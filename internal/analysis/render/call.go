@@ -27,7 +27,7 @@ type call struct {
 // newCall merges the parameters of a resource that has a recipe. Like Radius in
 // pkg/recipes/driver/bicep/bicep.go, it does so before they are resolved.
 func (d *deployment) newCall(r *resource) call {
-	own := r.Body().At(value.PathOf("properties", "recipe", "parameters"))
+	own := r.ownParameters()
 	if settings := r.Body().At(value.PathOf("properties", "recipe")); !value.IsKnown(settings.Value) {
 		own = settings // it may have any parameters
 	}

@@ -53,8 +53,7 @@ func (c call) validate(arguments value.Value) diag.Diagnostics {
 
 // withExampleHash is the [presenter] for validation, which needs the length of a name hash.
 func withExampleHash(e paramresolver.Expression, result value.Value) value.Value {
-	path, isPath := e.Root.(*paramresolver.Path)
-	if isPath && path.Property == "" && strings.HasSuffix(path.Text, ".resourceNameHash") {
+	if path, ok := e.Root.(*paramresolver.Path); ok && path.IsNameHash() {
 		return recipecontext.ExampleHash
 	}
 
@@ -116,8 +115,10 @@ func (c call) validateContext() diag.Diagnostics {
 func (c call) validateArgument(name string, argument value.Value) diag.Diagnostics {
 	var diags diag.Diagnostics
 
-	if inner, opening := module.FindFailingTemplate(argument); opening != "" && c.recipe.Kind == module.Terraform {
-		diags = append(diags, c.argumentErrorf(name, inner, templateMessage, "this module input"))
+	if c.recipe.Kind == module.Terraform {
+		if inner, opening := module.FindFailingTemplate(argument); opening != "" {
+			diags = append(diags, c.argumentErrorf(name, inner, templateMessage, "this module input"))
+		}
 	}
 
 	input := c.input(name)
@@ -186,9 +187,10 @@ func (c call) originOf(path *value.Path) source.Node {
 		return written
 	}
 
+	reads := c.resultPaths(written)
 	origins := map[diag.Range]source.Node{}
 
-	for _, read := range c.resultPaths(written) {
+	for _, read := range reads {
 		if n := c.writtenFor(read); n.Exists() {
 			origins[n.Range] = n.At(inResult)
 		}
@@ -197,7 +199,7 @@ func (c call) originOf(path *value.Path) source.Node {
 	switch {
 	case len(origins) == 1:
 		return slices.Collect(maps.Values(origins))[0]
-	case len(origins) > 1 || slices.ContainsFunc(c.resultPaths(written), isAboutApplication):
+	case len(origins) > 1 || slices.ContainsFunc(reads, isAboutApplication):
 		return source.Node{Range: c.Range()}
 	default:
 		return written

@@ -98,6 +98,16 @@ func (r *resource) typeName() string { return r.Resource.Type.Name }
 
 func (r *resource) isManual() bool { return r.manifest != nil && r.manifest.Manual }
 
+// writtenEnvironment returns the property "environment", as written.
+func (r *resource) writtenEnvironment() source.Node {
+	return r.Body().Get("properties").Get("environment")
+}
+
+// ownParameters returns the developer's recipe.parameters, as written.
+func (r *resource) ownParameters() source.Node {
+	return r.Body().At(value.PathOf("properties", "recipe", "parameters"))
+}
+
 // needsRecipe reports whether Radius runs a recipe for the resource.
 func (r *resource) needsRecipe() bool {
 	return r.class == managed && !r.isManual() && !r.Resource.Existing && !r.IsDisabled()

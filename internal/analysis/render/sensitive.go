@@ -110,7 +110,7 @@ func (d *deployment) markSensitiveLines() {
 	}
 
 	for _, r := range d.resources {
-		for name, n := range r.Body().At(value.PathOf("properties", "recipe", "parameters")).Fields() {
+		for name, n := range r.ownParameters().Fields() {
 			if r.isSensitiveInput(name) {
 				mark(n.Range)
 			}
