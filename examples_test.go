@@ -26,6 +26,10 @@ func TestExamplesFitTheirModules(t *testing.T) {
 	mismatch := regexp.MustCompile(`.*\[(no-such-input|missing-input|invalid-input|no-such-output)\]`)
 
 	for _, pack := range glob(t, "examples/*/pack.bicep", "examples/*/*/pack.bicep", "examples/*/*/environment.bicep") {
+		if filepath.Dir(pack) == filepath.FromSlash(recipeExample) {
+			continue // it has a module of its own
+		}
+
 		var flags []string
 
 		for source, file := range modules {
@@ -78,10 +82,6 @@ const consoleInput = `provider::paramresolver::resolve({ resource = { name = "or
 // Every example applies and passes its tests. Every block of output on a page is part of what the
 // CLI prints for one, and the README's Terraform code is part of one.
 func TestExamplesMatchDocs(t *testing.T) {
-	if testing.Short() || runtime.GOOS == "windows" {
-		t.Skip("This applies every example, with what `make build` makes on Linux and macOS.")
-	}
-
 	r := newRunner(t)
 
 	outputs := append(r.runExamples(t), r.runConsole(t), runReadmeCommands(t))
@@ -191,6 +191,10 @@ type runner struct {
 func newRunner(t *testing.T) runner {
 	t.Helper()
 
+	if testing.Short() || runtime.GOOS == "windows" {
+		t.Skip("This applies examples, with what `make build` makes on Linux and macOS.")
+	}
+
 	r := runner{CLI: acctest.FindCLI(t), bin: t.TempDir()}
 	r.Require(t, acctest.ProviderFunctions)
 
@@ -249,23 +253,35 @@ func (r runner) runEdit(t *testing.T, e edit) string {
 	}
 
 	file := filepath.Join(dir, filepath.Base(e.file))
-
-	head, tail, ok := strings.Cut(readFile(t, file), e.before)
-	if !ok {
-		t.Fatalf("%s does not contain %q", e.file, e.before)
-	}
-
-	if err := os.WriteFile(file, []byte(head+e.after+tail), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	replaceInFile(t, file, e.before, e.after)
 
 	output, _ := r.run(t, dir, e.command) // most edits are meant to fail
 
 	return readFile(t, file) + output
 }
 
-// prepare returns the directory of an initialized copy of an example.
-func (r runner) prepare(t *testing.T, example string) string {
+// replaceInFile replaces the first occurrence of a string, which the file must have.
+func replaceInFile(t *testing.T, path, before, after string) {
+	t.Helper()
+
+	head, tail, ok := strings.Cut(readFile(t, path), before)
+	if !ok {
+		t.Fatalf("%s does not contain %q", path, before)
+	}
+
+	writeFile(t, path, head+after+tail)
+}
+
+func writeFile(t *testing.T, path, contents string) {
+	t.Helper()
+
+	if err := os.WriteFile(path, []byte(contents), 0o600); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// copyExample returns the directory of a copy of an example.
+func copyExample(t *testing.T, example string) string {
 	t.Helper()
 
 	dir := filepath.Join(t.TempDir(), example)
@@ -273,9 +289,28 @@ func (r runner) prepare(t *testing.T, example string) string {
 		t.Fatal(err)
 	}
 
+	return dir
+}
+
+// prepare returns the directory of an initialized copy of an example.
+func (r runner) prepare(t *testing.T, example string) string {
+	t.Helper()
+
+	dir := copyExample(t, example)
 	r.mustRun(t, dir, "init")
 
 	return dir
+}
+
+// checkContains reports each of the wanted strings that the output lacks.
+func checkContains(t *testing.T, output string, wanted ...string) {
+	t.Helper()
+
+	for _, want := range wanted {
+		if !strings.Contains(strings.Join(strings.Fields(output), " "), want) {
+			t.Errorf("the output does not contain %q:\n%s", want, output)
+		}
+	}
 }
 
 func (r runner) mustRun(t *testing.T, dir, command string) string {
@@ -303,6 +338,7 @@ func (r runner) run(t *testing.T, dir, command string) (string, error) {
 	cmd.Env = append(os.Environ(),
 		"TF_CLI_CONFIG_FILE="+filepath.Join(r.bin, "dev.tfrc"),
 		"TF_CLI_ARGS_apply=-auto-approve",
+		"TF_CLI_ARGS_destroy=-auto-approve",
 		"CHECKPOINT_DISABLE=1",
 		"GITHUB_ACTIONS=",
 	)

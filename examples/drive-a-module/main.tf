@@ -16,6 +16,7 @@ module "services" {
   database_password = var.database_password
 
   parameters = yamldecode(file("${path.module}/parameters.yaml"))
+  strict     = true
 }
 
 output "services" {

@@ -79,6 +79,11 @@ var omissionTexts = map[render.OmissionKind]struct{ one, several, advice string 
 		"the module input", "the module inputs",
 		"The module's Bicep file does not define the type. Pass its compiled main.json.",
 	},
+	render.NotResolved: {
+		"the expressions for", "the expressions for",
+		"Radius does not resolve them for a module that declares context. " +
+			"If the module resolves them itself, list paramresolver in its required_providers.",
+	},
 	render.LegacyType: {
 		"the resources of", "the resources of",
 		"The older types Applications.* are not supported.",

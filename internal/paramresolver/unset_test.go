@@ -51,13 +51,6 @@ func TestAdviceFromContext(t *testing.T) {
 			`The context has no aws.region. The context has "Aws": rename it to "aws".`,
 		},
 		{
-			"a whole data source",
-			`{"context": {"resource": {}}, "id": 1}`,
-			"{{context.resource.properties.size}}",
-			"context.resource.properties.size is not set, and a parameter cannot be null. " +
-				`You passed an object that contains the context. Pass its "context" attribute instead.`,
-		},
-		{
 			"a list for an object",
 			`{"resource": []}`,
 			"{{context.resource.properties.size}}",
@@ -148,12 +141,6 @@ func TestMisspelledPaths(t *testing.T) {
 			"error: context.resource.properties.sise is not set, and a parameter cannot be null. "+
 				"Did you mean \"size\"?\n")
 	})
-
-	t.Run("wrapped context", func(t *testing.T) {
-		checkDiagnostics(t, value.Map{"context": context}, "{{context.resource.properties.size == null ? 1 : 2}}",
-			"warning: context.resource.properties.size is not set. "+
-				"You passed an object that contains the context. Pass its \"context\" attribute instead.\n")
-	})
 }
 
 func checkDiagnostics(t *testing.T, context value.Value, input, want string) {
@@ -216,12 +203,12 @@ func TestStrictPaths(t *testing.T) {
 		"azure.resourceGroup.name":                   "",
 
 		"resource.properties.siz":                 `set it to null in the context. Did you mean "size"?`,
-		"resource.properties.other":               `context.resource.properties has no key "other".`,
-		"resource.properties.config.size":         `context.resource.properties.config has no key "size".`,
-		"resource.properties.a":                   `has no key "a".`,
+		"resource.properties.other":               `context.resource.properties has no key "other",`,
+		"resource.properties.config.size":         `context.resource.properties.config has no key "size",`,
+		"resource.properties.a":                   `has no key "a",`,
 		"resource.properties.size.below":          `"size" is a string`,
-		"resource.connections.queue.name":         `has no key "queue". If the connection is optional`,
-		"resource.connections.db.properties.port": `has no key "port".`,
+		"resource.connections.queue.name":         `"queue", which strict_paths requires. If the connection is`,
+		"resource.connections.db.properties.port": `has no key "port",`,
 		"resource.connections.cache.host":         `has no "host".`,
 		"resource.propertis.size":                 `has no "propertis".`,
 	}

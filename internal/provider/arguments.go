@@ -6,6 +6,8 @@ package provider
 import (
 	"slices"
 
+	"github.com/hashicorp/terraform-plugin-framework/types"
+
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
@@ -40,6 +42,20 @@ func checkKeys(at *value.Path, v value.Value, keys []string) *diag.Diagnostic {
 	}
 
 	return checkObject(at, v, advice)
+}
+
+// optionsIn returns the object in the variadic argument "options", which is how a function takes an
+// optional argument. It returns an error if there are several, or if one has other keys.
+func optionsIn(arguments types.Tuple, keys ...string) (value.Value, *diag.Diagnostic) {
+	switch elements := arguments.Elements(); len(elements) {
+	case 0:
+		return value.Map{}, nil
+	case 1:
+		options := fromTerraform(elements[0])
+		return options, checkKeys(value.PathOf("options"), options, keys)
+	default:
+		return nil, argumentErrorf("options", "options must be one object. Combine the objects with merge(...).")
+	}
 }
 
 // checkOptionalString returns an error unless v is a string or null, or may turn out to be one.

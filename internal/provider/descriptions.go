@@ -22,8 +22,8 @@ const (
 	strictDescription = "Whether to turn warnings about likely mistakes into errors. Defaults to `false`."
 
 	strictPathsDescription = "Whether every property and connection that an expression names, in any branch, " +
-		"must be a key of the context. This catches misspelled paths. Set optional properties and connections " +
-		"to `null`. Independent of `strict`. Defaults to `false`."
+		"must be a key of the context. This catches misspelled paths. Set optional properties, keys of maps and " +
+		"connections to `null`. Independent of `strict`. Defaults to `false`."
 
 	resolvedDescription = "The parameters, with each expression replaced by its result."
 )

@@ -138,3 +138,29 @@ func TestResolveFunctionRejectsSwappedArguments(t *testing.T) {
 
 	checkEqual(t, err.Text, "The context has expressions, and the parameters have none. Swap them")
 }
+
+func TestResolveFunctionRejectsMisplacedKeys(t *testing.T) {
+	const condition = `{{context.resource.properties.size == "S" ? 1 : 9}}`
+
+	properties := object{"size": "S"}
+
+	for want, context := range map[string]object{
+		"context.properties is at the wrong level. Move it to context.resource.properties": {"properties": properties},
+		`You passed an object that contains the context. Pass its "context" attribute instead`: {
+			"context": contextWith(properties),
+		},
+	} {
+		checkEqual(t, callError(t, "resolve", context, condition).Text, want)
+		checkEqual(t, callError(t, "resolve", context, condition, object{"strict": true}).Text, want)
+	}
+
+	// Radius sends keys that no expression can read, and may add more.
+	checkEqual(t, call(t, "resolve", object{
+		"resource": object{
+			"properties":  object{"size": "S", "environment": environmentID, "context": object{}},
+			"connections": object{"context": object{"properties": object{}, "secrets": object{}}},
+		},
+		"runtime": object{"azureContainerInstances": object{}},
+		"gcp":     object{"project": "shop"},
+	}, condition+" replica"), "1 replica")
+}

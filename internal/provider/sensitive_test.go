@@ -38,6 +38,7 @@ func TestSensitivePathsErrors(t *testing.T) {
 		"context.resource.propertis.password":   `Did you mean "properties"?`,
 		"context.resource.password":             `context.resource has no "password".`,
 		"resource.properties.password":          `Did you mean "context.resource.properties.password"?`,
+		"{{context.resource.properties.pin}}":   `Did you mean "context.resource.properties.pin"?`,
 		"hunter2":                               "Each entry must be a full path",
 		"context.resource.properties.users[0]":  "A path has only keys and dots",
 		"context.resource.properties.password ": "context.resource.properties.password",
@@ -134,4 +135,21 @@ func TestSensitivityIsStable(t *testing.T) {
 		checkEqual(t, state["sensitive_resolved"], object{"a": want, "b": "x"})
 		checkEqual(t, state["resolved"], object{})
 	}
+}
+
+// On delete, Radius sends no connections. Their listed paths must not look like mistakes then.
+func TestSensitivePathThatParameterReadsMayBeAbsent(t *testing.T) {
+	const secret = "context.resource.connections.db.properties.key"
+
+	state, diags := read(t, "paramresolver_parameters", object{
+		"context": contextWith(object{"key": "orders"}),
+		"parameters": object{
+			"partition": "{{context.resource.properties.key}}",
+			"login":     "{{" + secret + ` == null ? "" : ` + secret + "}}",
+		},
+		"sensitive_paths": stringSet(secret),
+	})
+
+	checkEqual(t, formatDiagnostics(diags), "")
+	checkEqual(t, state["resolved"], object{"partition": "orders"})
 }

@@ -15,17 +15,28 @@ type MisplacedKey struct {
 	Key string
 
 	// Parent is the path of the object that has the key, and Home of the one where it belongs.
+	// Home is "" if the key wraps the whole context.
 	Parent, Home string
 }
 
 // String returns a message that says where to move the key.
 func (m MisplacedKey) String() string {
+	if m.Home == "" {
+		return `You passed an object that contains the context. Pass its "context" attribute instead.`
+	}
+
 	return fmt.Sprintf("%s.%s is at the wrong level. Move it to %s.%[2]s.", m.Parent, m.Key, m.Home)
 }
 
 // Misplaced returns the context's own objects, such as "properties", that are at the wrong level.
 // It ignores all other undefined keys, because a later version of Radius may add some.
-func Misplaced(context value.Value) []MisplacedKey { return misplacedIn(context, "context") }
+func Misplaced(context value.Value) []MisplacedKey {
+	if _, isWrapped := value.Lookup(context, "context").(value.Object); isWrapped {
+		return []MisplacedKey{{Key: "context", Parent: "context"}}
+	}
+
+	return misplacedIn(context, "context")
+}
 
 func misplacedIn(v value.Value, path string) []MisplacedKey {
 	object, ok := v.(value.Object)

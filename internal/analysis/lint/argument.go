@@ -65,8 +65,8 @@ func newArgument(r *recipe, name string) *argument {
 
 	arg.written = value.Transform(parameter, func(_ *value.Path, leaf value.Value) value.Value {
 		switch t := matrix.Scan(leaf); {
-		case len(t.Expressions) == 0:
-		case r.TakesContext() || !t.IsParsed(): // other rules report these
+		case len(t.Expressions) == 0, r.TakesContext(): // the module receives the string as it is
+		case !t.IsParsed(): // other rules report this
 			return &value.Deferred{}
 		case arg.templates[leaf].Expressions == nil:
 			arg.templates[leaf] = t

@@ -121,8 +121,8 @@ func eachRecipe(check func(*Pass, *recipe)) func(*Pass) {
 	}
 }
 
-// eachExpression returns a [Rule.Run] that calls check for every well-formed expression that Radius
-// resolves.
+// eachExpression returns a [Rule.Run] that calls check for every well-formed expression that is
+// resolved.
 func eachExpression(check func(*Pass, *expression)) func(*Pass) {
 	return func(pass *Pass) {
 		for _, e := range pass.expressions {

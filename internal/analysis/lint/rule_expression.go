@@ -115,7 +115,7 @@ func isComparedWithNumber(at site) bool {
 }
 
 func checkKeys(pass *Pass, r *recipe) {
-	if r.TakesContext() {
+	if !r.IsResolved() {
 		return
 	}
 

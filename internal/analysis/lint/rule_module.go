@@ -121,6 +121,10 @@ func reportViolations(pass *Pass, r *recipe, isRelevant func(schema.Violation) b
 
 				d := pass.reportf(r.atParameter(name, violation.Path), "%s", violation.Describe(subjectWith(label)))
 				d.Suggestion, d.Sensitive = violation.Suggestion, input.Sensitive
+
+				if r.TakesContext() && workspace.HasExpression(r.Parameters.Get(name).At(violation.Path)) {
+					d.Advice = "A module that declares context receives the expression as a string, not its result."
+				}
 			}
 		}
 	}

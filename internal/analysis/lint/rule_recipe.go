@@ -37,7 +37,8 @@ func init() {
 			ID:       "wrapped-recipe",
 			Severity: diag.Warning,
 			Doc: "A recipe has expressions, but its module declares a `context` parameter, " +
-				"so Radius does not resolve them. " +
+				"so Radius does not resolve them. The rule does not apply to a Terraform module that requires this " +
+				"provider, which can [resolve them itself](radius-recipe.md). " +
 				"Unless you pass the module's files, the rule applies only to modules in `ghcr.io/radius-project/`.",
 			Run: eachRecipe(checkWrapped),
 		},
@@ -122,7 +123,7 @@ func manifestAdvice(resourceType string) string {
 
 func checkWrapped(pass *Pass, r *recipe) {
 	templates := r.withExpressions()
-	if !r.TakesContext() || len(templates) == 0 {
+	if r.IsResolved() || len(templates) == 0 {
 		return
 	}
 

@@ -36,6 +36,10 @@ type Module struct {
 
 	// Outputs holds the outputs, keyed by name.
 	Outputs map[string]Output
+
+	// RequiresProvider reports whether a Terraform module lists this provider in its
+	// required_providers. The modules that it calls are not read.
+	RequiresProvider bool
 }
 
 // Parse reads the files of one module: the .tf and .tf.json files of a Terraform module, or a Bicep

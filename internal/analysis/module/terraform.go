@@ -23,11 +23,14 @@ import (
 var (
 	fileSchema = &hcl.BodySchema{
 		Blocks: []hcl.BlockHeaderSchema{
+			{Type: "terraform"},
 			{Type: "locals"},
 			{Type: "variable", LabelNames: []string{"name"}},
 			{Type: "output", LabelNames: []string{"name"}},
 		},
 	}
+
+	settingsSchema = &hcl.BodySchema{Blocks: []hcl.BlockHeaderSchema{{Type: "required_providers"}}}
 
 	variableSchema = &hcl.BodySchema{
 		Attributes: []hcl.AttributeSchema{{Name: "type"}, {Name: "default"}, {Name: "sensitive"}},
@@ -74,6 +77,8 @@ func readTerraform(files []terraformFile) *Module {
 
 		for _, block := range content.Blocks {
 			switch block.Type {
+			case "terraform":
+				m.RequiresProvider = m.RequiresProvider || requiresProvider(block)
 			case "locals":
 				attributes, _ := block.Body.JustAttributes()
 				maps.Copy(locals, attributes)
@@ -86,6 +91,41 @@ func readTerraform(files []terraformFile) *Module {
 	}
 
 	return m
+}
+
+// requiresProvider reports whether a terraform block requires this provider. The local name, the
+// host and the namespace do not matter, because a private registry may publish it too.
+func requiresProvider(settings *hcl.Block) bool {
+	content, _, _ := settings.Body.PartialContent(settingsSchema)
+
+	for _, block := range content.Blocks {
+		requirements, _ := block.Body.JustAttributes()
+
+		for _, requirement := range requirements {
+			if strings.EqualFold(path.Base(providerSource(requirement.Expr)), "paramresolver") {
+				return true
+			}
+		}
+	}
+
+	return false
+}
+
+// providerSource returns the source in a provider requirement, or "". The requirement cannot be
+// evaluated as a whole, because its configuration_aliases are references.
+func providerSource(requirement hcl.Expression) string {
+	pairs, _ := hcl.ExprMap(requirement)
+
+	for _, pair := range pairs {
+		key, _ := pair.Key.Value(nil)
+		address, _ := pair.Value.Value(nil)
+
+		if key.RawEquals(cty.StringVal("source")) && address.Type() == cty.String && address.IsKnown() && !address.IsNull() {
+			return address.AsString()
+		}
+	}
+
+	return ""
 }
 
 // overridesLast returns the files in the order in which Terraform merges them. See

@@ -108,3 +108,26 @@ func TestIncompleteValidationIsSkipped(t *testing.T) {
 		}
 	}
 }
+
+func TestRequiresProvider(t *testing.T) {
+	for requirement, want := range map[string]bool{
+		`paramresolver = { source = "paramresolver/paramresolver", version = "~> 0.1" }`:       true,
+		`pr = { configuration_aliases = [pr.a], "source" = "example.com/acme/ParamResolver" }`: true,
+		`paramresolver = { source = "paramresolver/other" }`:                                   false,
+		`paramresolver = { source = var.source }`:                                              false,
+		`paramresolver = { source = null }`:                                                    false,
+		`aws = "~> 5.0"`:                                                                       false,
+	} {
+		code := "variable a {}\nterraform {\nrequired_providers {\n" + requirement + "\n}\n}\nterraform {}"
+
+		if got := parse(t, source.NewFile("main.tf", code)).RequiresProvider; got != want {
+			t.Errorf("%s: RequiresProvider = %t, want %t", requirement, got, want)
+		}
+	}
+
+	const inJSON = `{"variable": {"a": {}}, "terraform": {"required_providers": {"p": {"source": "a/paramresolver"}}}}`
+
+	if !parse(t, source.NewFile("main.tf.json", inJSON)).RequiresProvider {
+		t.Error("RequiresProvider = false for a module in JSON, want true")
+	}
+}

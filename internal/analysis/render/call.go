@@ -69,7 +69,7 @@ type presenter func(e paramresolver.Expression, result value.Value) value.Value
 // deployment may replace its parameter.
 func (c call) resolve(present presenter) (value.Value, diag.Diagnostics) {
 	parameters := source.Flatten(c.written.Value)
-	if c.recipe.TakesContext() {
+	if !c.recipe.IsResolved() {
 		return parameters, nil
 	}
 
@@ -102,6 +102,10 @@ func (c call) resolve(present presenter) (value.Value, diag.Diagnostics) {
 
 	for _, err := range failures {
 		err.Cause, err.ResourceType, err.Range = ErrRecipeFails, c.typeName(), c.Range()
+	}
+
+	if c.recipe.ResolvesInModule() {
+		return parameters, failures // the module receives them as they are written
 	}
 
 	return resolved, failures

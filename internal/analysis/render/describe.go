@@ -35,7 +35,7 @@ func (d *deployment) noteUnevaluatedProperties() {
 		}
 
 		for path, n := range r.Body().Get("properties").Walk() {
-			if s := r.schema.At(path); hasOperation(n.Value) && (s == nil || !s.Sensitive) {
+			if hasOperation(n.Value) && !r.schema.At(path).IsSensitive() {
 				d.report(r.owner, diag.Errorf(workspace.ErrCaveat, n.Key,
 					"This value is not evaluated, so a change to it may not show. %s", explain(n.Value)))
 			}

@@ -32,6 +32,7 @@ const (
 	NoEnvironment OmissionKind = "environment" // the environment of a resource
 	NoModule      OmissionKind = "module"      // the source of a recipe
 	NoInputType   OmissionKind = "input"       // a module input
+	NotResolved   OmissionKind = "expression"  // the type of a recipe whose expressions Radius does not resolve
 	LegacyType    OmissionKind = "legacy"      // a type of Applications.*
 	RemoteModule  OmissionKind = "remote"      // a module that an application calls from a registry
 	NoChoice      OmissionKind = "choice"      // the type of a resource whose recipe depends on a choice

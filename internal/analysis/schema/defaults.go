@@ -4,6 +4,7 @@
 package schema
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
@@ -66,6 +67,25 @@ func (s *Schema) ApplyDefaults(v value.Value, nulls NullMode) value.Value {
 // (pkg/portableresources/backend/controller/createorupdateresource.go), so that only its own recipe
 // sees them.
 func (s *Schema) Redact(v value.Value) value.Value { return s.ReplaceSensitive(v, value.Null{}) }
+
+// Redacted returns the schema of the results of [Schema.Redact]: a copy of s in which every
+// sensitive value is nullable. s may be nil, and must not be recursive.
+func (s *Schema) Redacted() *Schema {
+	if !s.HasSensitive() {
+		return s
+	}
+
+	redacted := *s
+	redacted.Nullable = s.Nullable || s.Sensitive
+	redacted.Items, redacted.Additional = s.Items.Redacted(), s.Additional.Redacted()
+	redacted.Properties = maps.Clone(s.Properties)
+
+	for name, property := range s.Properties {
+		redacted.Properties[name] = property.Redacted()
+	}
+
+	return &redacted
+}
 
 // ReplaceSensitive returns v with each sensitive value that is not null replaced.
 func (s *Schema) ReplaceSensitive(v, replacement value.Value) value.Value {

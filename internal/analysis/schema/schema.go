@@ -119,6 +119,9 @@ func (s *Schema) SensitivePaths(path string) []string {
 	return paths
 }
 
+// IsSensitive reports whether the value is sensitive as a whole. s may be nil.
+func (s *Schema) IsSensitive() bool { return s != nil && s.Sensitive }
+
 // HasSensitive reports whether the value or any part of it is sensitive. s may be nil, and must not
 // be recursive.
 func (s *Schema) HasSensitive() bool {

@@ -27,10 +27,20 @@ variable "parameters" {
   type = any
 }
 
+variable "strict" {
+  description = "Whether likely mistakes in the parameters are errors instead of warnings."
+  type        = bool
+  default     = false
+}
+
 variable "nonsensitive_parameters" {
   description = "The parameters that only look like secrets, such as imagePullSecret."
   type        = set(string)
   default     = []
+}
+
+locals {
+  database = { host = var.database_host, password = var.database_password }
 }
 
 data "paramresolver_parameters" "service" {
@@ -38,18 +48,22 @@ data "paramresolver_parameters" "service" {
 
   context = {
     resource = {
-      name       = each.key
-      properties = each.value
-      connections = {
-        database = { properties = { host = var.database_host, password = var.database_password } }
-      }
+      name        = each.key
+      properties  = each.value
+      connections = { database = { name = "database", properties = local.database } }
     }
   }
 
-  parameters      = var.parameters
-  sensitive_paths = ["context.resource.connections.database.properties.password"]
-  strict          = true
-  strict_paths    = true
+  parameters   = var.parameters
+  strict       = var.strict
+  strict_paths = true
+
+  # The data source cannot tell which values are sensitive, so list whichever the caller has marked.
+  sensitive_parameters = [for k, v in var.parameters : k if issensitive(jsonencode(v))]
+  sensitive_paths = concat(
+    [for k, v in each.value : "context.resource.properties.${k}" if issensitive(jsonencode(v))],
+    [for k, v in local.database : "context.resource.connections.database.properties.${k}" if issensitive(jsonencode(v))],
+  )
 
   nonsensitive_parameters = var.nonsensitive_parameters
 }
@@ -58,8 +72,12 @@ data "paramresolver_parameters" "service" {
 resource "terraform_data" "service" {
   for_each = var.services
 
-  triggers_replace = data.paramresolver_parameters.service[each.key].resolved.name
-  input            = data.paramresolver_parameters.service[each.key].resolved
+  # While a new password is unknown, so is all of "resolved". Resolve the name without the database, so that it stays known.
+  triggers_replace = provider::paramresolver::resolve(
+    { resource = { name = each.key, properties = each.value } }, var.parameters.name, { strict_paths = true },
+  )
+
+  input = data.paramresolver_parameters.service[each.key].resolved
 }
 
 output "resolved" {

@@ -1,0 +1,2 @@
+modules:
+  git::https://github.com/acme/platform.git//modules/service: modules/service

@@ -1,0 +1,165 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package main_test
+
+import (
+	"encoding/json"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+// These tests run the example of the guide "Use the provider in a Radius recipe" as Radius does.
+
+const (
+	recipeExample = "examples/radius-recipe"
+	secret        = "Zq9-canary"
+	idPrefix      = "/planes/radius/local/resourcegroups/shop/providers/"
+)
+
+type object = map[string]any
+
+// deployContext returns the context of a create or an update. It has no key for an unset property,
+// and the secret of the connected resource is null.
+func deployContext(properties object) object {
+	const databaseID = idPrefix + "Acme.Cloud/databases/orders"
+
+	properties["connections"] = object{"database": object{"source": databaseID}}
+
+	return radiusContext(object{"properties": properties, "connections": object{"database": object{
+		"id": databaseID, "name": "orders", "type": "Acme.Cloud/databases",
+		"properties": object{"host": "orders.db.internal", "password": nil},
+	}}})
+}
+
+// deleteContext returns the context of a delete. The resource has its outputs, but no connections,
+// and its own secret is null.
+func deleteContext() object {
+	return radiusContext(object{"properties": object{
+		"size": "L", "apiToken": nil, "url": "http://shop-web", "status": object{},
+		"connections": object{"database": object{"source": idPrefix + "Acme.Cloud/databases/orders"}},
+	}})
+}
+
+func radiusContext(resource object) object {
+	resource["id"] = idPrefix + "Acme.Cloud/services/web"
+	resource["name"], resource["type"] = "web", "Acme.Cloud/services"
+
+	return object{
+		"resource":    resource,
+		"application": object{"name": "shop", "id": idPrefix + "Radius.Core/applications/shop"},
+		"environment": object{"name": "prod", "id": idPrefix + "Radius.Core/environments/prod"},
+		"runtime":     object{"kubernetes": object{"namespace": "prod", "environmentNamespace": "prod"}},
+	}
+}
+
+var packParameter = regexp.MustCompile(`(?m)^ {10}(\w+): '(.*)'$`)
+
+// runRecipe writes the configuration that Radius generates for the pack in dir, and runs a command.
+// It fails the test if the output, which Radius logs, has the secret.
+func (r runner) runRecipe(t *testing.T, dir, command string, context object) (string, error) {
+	t.Helper()
+
+	call := object{"source": "./modules/service", "context": context}
+	for _, match := range packParameter.FindAllStringSubmatch(readFile(t, filepath.Join(dir, "pack.bicep")), -1) {
+		call[match[1]] = match[2]
+	}
+
+	config, err := json.Marshal(object{
+		"module": object{"default": call},
+		"output": object{"result": object{"value": "${module.default.result}"}},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	writeFile(t, filepath.Join(dir, "main.tf.json"), string(config))
+	r.mustRun(t, dir, "init")
+
+	output, err := r.run(t, dir, command)
+	if strings.Contains(output, secret) {
+		t.Errorf("%s prints the secret:\n%s", command, output)
+	}
+
+	return output, err
+}
+
+func (r runner) mustRunRecipe(t *testing.T, dir, command string, context object) string {
+	t.Helper()
+
+	output, err := r.runRecipe(t, dir, command, context)
+	if err != nil {
+		t.Fatalf("%s: %v\n%s", command, err, output)
+	}
+
+	return output
+}
+
+func TestRecipeFromCreateToDelete(t *testing.T) {
+	r, dir := newRunner(t), copyExample(t, recipeExample)
+
+	checkContains(t, r.mustRun(t, dir, "check"), "0 errors, 0 warnings")
+
+	checkContains(t, r.mustRunRecipe(t, dir, "apply", deployContext(object{"size": "S"})),
+		"2 added", `database_host = "orders.db.internal"`, "replicas = 1", `"url" = "http://shop-web"`)
+
+	// Only the token is replaced.
+	checkContains(t, r.mustRunRecipe(t, dir, "apply", deployContext(object{"size": "L", "apiToken": secret})),
+		"1 added, 1 changed, 1 destroyed", "replicas = 1 -> 3")
+	checkContains(t, readFile(t, filepath.Join(dir, "terraform.tfstate")), secret)
+
+	checkContains(t, r.mustRunRecipe(t, dir, "destroy", deleteContext()), "Resources: 2 destroyed")
+}
+
+func TestRecipeRequiresItsConnection(t *testing.T) {
+	r, dir := newRunner(t), copyExample(t, recipeExample)
+
+	output, err := r.runRecipe(t, dir, "apply", radiusContext(object{"properties": object{"size": "S"}}))
+	if err == nil {
+		t.Error("the resource deploys without a connection")
+	}
+
+	checkContains(t, output, `The service needs a connection named "database".`)
+}
+
+// Each of these mistakes deploys, and fails the delete until it is corrected.
+func TestRecipeMistakesFailTheDelete(t *testing.T) {
+	tests := map[string]struct{ file, correct, mistaken, failure, finding string }{
+		"unguarded connection": {
+			file: "pack.bicep", correct: `{{context.resource.connections.database.name == null ? "" : `, mistaken: "{{ ",
+			failure: "context.resource.connections.database.properties.host is not set", finding: "[may-be-null]",
+		},
+		"unguarded secret": {
+			file: "pack.bicep", correct: `{{context.resource.properties.apiToken == null ? "" : `, mistaken: "{{ ",
+			failure: "context.resource.properties.apiToken is not set", finding: "[may-be-null]",
+		},
+		"strict_paths": {
+			file: "modules/service/main.tf", correct: "strict               =", mistaken: "strict_paths =",
+			failure: `has no key "connections", which strict_paths requires`,
+		},
+	}
+
+	r := newRunner(t)
+
+	for name, test := range tests {
+		t.Run(name, func(t *testing.T) {
+			dir := copyExample(t, recipeExample)
+			replaceInFile(t, filepath.Join(dir, test.file), test.correct, test.mistaken)
+
+			checkContains(t, r.mustRun(t, dir, "check"), test.finding)
+			r.mustRunRecipe(t, dir, "apply", deployContext(object{"size": "L", "apiToken": secret}))
+
+			output, err := r.runRecipe(t, dir, "destroy", deleteContext())
+			if err == nil {
+				t.Fatal("the delete succeeds")
+			}
+
+			checkContains(t, output, test.failure)
+
+			replaceInFile(t, filepath.Join(dir, test.file), test.mistaken, test.correct)
+			checkContains(t, r.mustRunRecipe(t, dir, "destroy", deleteContext()), "Resources: 2 destroyed")
+		})
+	}
+}
