@@ -5,9 +5,9 @@ package render
 
 import (
 	"cmp"
-	"regexp"
-	"slices"
+	"errors"
 
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/bicep/eval"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/module"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/workspace"
@@ -26,8 +26,8 @@ func (d *deployment) requireRecipes() {
 	}
 }
 
-// noteUnevaluatedProperties reports the properties that are shown as code, or not at all. A change
-// to a variable in that code does not change the result.
+// noteUnevaluatedProperties reports the properties that are shown as code. A change to a variable
+// in that code, or to an existing resource that it reads, does not change the result.
 func (d *deployment) noteUnevaluatedProperties() {
 	for _, r := range d.resources {
 		if !r.isShown() || r.schema == nil {
@@ -35,7 +35,7 @@ func (d *deployment) noteUnevaluatedProperties() {
 		}
 
 		for path, n := range r.Body().Get("properties").Walk() {
-			if hasOperation(n.Value) && !r.schema.At(path).IsSensitive() {
+			if isOpaque(n.Value) && !r.schema.At(path).IsSensitive() {
 				d.report(r.owner, diag.Errorf(workspace.ErrCaveat, n.Key,
 					"This value is not evaluated, so a change to it may not show. %s", explain(n.Value)))
 			}
@@ -43,22 +43,15 @@ func (d *deployment) noteUnevaluatedProperties() {
 	}
 }
 
-// plainName matches the source of a deferred value that only names another, such as ${db[0].id}.
-var plainName = regexp.MustCompile(`^\$\{[\w.?*\[\]]*\}$`)
-
-// hasOperation reports whether v is deferred, and stands for code that may have known operands.
-func hasOperation(v value.Value) bool {
+// isOpaque reports whether v is deferred, and can change although its placeholder does not.
+func isOpaque(v value.Value) bool {
 	deferred, ok := v.(*value.Deferred)
 	if !ok {
 		return false
 	}
 
-	isOperation := func(gap value.Gap) bool { return !plainName.MatchString(gap.Of(deferred.Source)) }
-	if deferred.Gaps == nil {
-		return !plainName.MatchString(deferred.Source)
-	}
-
-	return slices.ContainsFunc(deferred.Gaps, isOperation)
+	return errors.Is(deferred.Reason, eval.ErrOpaque) || errors.Is(deferred.Reason, eval.ErrSkipped) ||
+		errors.Is(deferred.Reason, errExisting)
 }
 
 // describeAll returns the elements of [Result.Calls]. display is [Options.Display].

@@ -67,8 +67,8 @@ func sentenceFor(reason error) string {
 		return reason.Text()
 	case *eval.UnsetParameterError:
 		return fmt.Sprintf("The Bicep parameter %q has no value. Pass one.", reason.Name)
-	case *eval.SecureParameterError:
-		return fmt.Sprintf("The Bicep parameter %q is secure, so its value is not shown.", reason.Name)
+	case *eval.SecureError:
+		return reason.Explain()
 	case *eval.UnknownFunctionError:
 		return fmt.Sprintf("The Bicep function %s is not evaluated before deployment.", reason.Call.Name)
 	}

@@ -86,7 +86,7 @@ func (d *deployment) evaluate(instance *eval.Instance) *resource {
 func (d *deployment) scopeFor(instance *eval.Instance) value.Value {
 	for ; instance != nil; instance = instance.Parent {
 		if instance.Body().Get("scope").Exists() {
-			group := segment(nil, instance.Address+".scope", eval.ErrUnsupported)
+			group := segment(nil, instance.Address+".scope", value.JoinReasons(eval.ErrUnsupported, eval.ErrOpaque))
 			return value.Concat(groupPrefix, group)
 		}
 	}

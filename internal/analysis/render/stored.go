@@ -29,10 +29,16 @@ import (
 // A value that is certainly not stored is deferred with an [*eval.AbsentError]. Reading it is an
 // error in Bicep, and yields null in an expression.
 
-// reference returns the value of the resource's symbol, or nil if nothing is known.
+// reference returns the value of the resource's symbol.
 func (r *resource) reference() value.Value {
+	var reason error = eval.ErrDeployTime
+	if r.Resource.Existing {
+		reason = errExisting
+	}
+
+	anything := &value.Deferred{Source: "${" + r.Address + "}", Reason: reason}
 	if r.id == nil {
-		return nil
+		return anything
 	}
 
 	stored := r.storedProperties()
@@ -40,7 +46,7 @@ func (r *resource) reference() value.Value {
 	// Radius also exposes each property at the top level, unless the resource has that key itself.
 	reference := value.MapOf(stored)
 	for _, key := range []string{"location", "systemData", "tags"} {
-		reference[key] = r.deferredAt(key, eval.ErrDeployTime)
+		reference[key] = r.deferredAt(key, reason)
 	}
 
 	// The elements have no positions, so that a diagnostic about one is reported where it is used.
@@ -54,7 +60,7 @@ func (r *resource) reference() value.Value {
 		return reference
 	}
 
-	return source.OpenObject(eval.DeployTime(r.Address)).With(reference)
+	return source.OpenObject(anything).With(reference)
 }
 
 // hasAllKeys reports whether stored properties have every key that they can have.

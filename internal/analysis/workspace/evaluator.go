@@ -33,7 +33,7 @@ func (w *Workspace) EvalConfig(entrypoint *Entrypoint) eval.Config {
 func (w *Workspace) evalConfig() eval.Config {
 	return eval.Config{
 		Files:      w.files,
-		OmitSecure: w.omitSecure,
+		OmitSecure: w.OmitSecure,
 		Advice:     bicepAdvice,
 		OnInspect:  rejectInspectedExpression,
 		OnDefer:    reportHiddenExpressions,
@@ -124,6 +124,10 @@ func expressionsIn(n source.Node) []paramresolver.Expression {
 func notEvaluated(n source.Node, subject string) *diag.Diagnostic {
 	if d := eval.Diagnostic(n.Value); d != nil {
 		return d
+	}
+
+	if hidden, ok := errors.AsType[*eval.SecureError](value.FirstReason(n.Value)); ok {
+		return n.Errorf(eval.ErrSkipped, "%s cannot be checked. %s", subject, hidden.Explain())
 	}
 
 	return n.Errorf(eval.ErrSkipped,

@@ -149,9 +149,20 @@ func (s *scope) missingElement(access *syntax.Access, base source.Node, name str
 			return source.Node{}, err
 		}
 
-		err := s.errorf(ErrNoElement, access.Key, "This value has no element %s.", diag.Quote(name))
+		// Any other code may contain a secret.
+		subject := "This value"
+		if isReference(access.Base) {
+			subject = s.file.Source.Code(access.Base.Range())
+		}
 
-		return source.Node{}, err.Suggest(name, base.Keys())
+		err := s.errorf(ErrNoElement, access.Key, "%s has no element %s.", subject, diag.Quote(name))
+		err.Suggest(name, base.Keys())
+
+		if hasAllKeys {
+			err.OrAdvise("It has " + diag.QuotedList(base.Keys(), "and") + ".")
+		}
+
+		return source.Node{}, err
 	}
 }
 

@@ -68,7 +68,7 @@ func TestReasonsDoNotDouble(t *testing.T) {
 	file := parse(t, chain("var v0 = p", "var NEW = toLower('${OLD}${OLD}')", 60, "OLD"))
 
 	reason := value.FirstReason(evalResult(t, file, eval.Config{}).Value)
-	if want := "parameter p is not set"; reason.Error() != want {
+	if want := "parameter p is not set\nopaque value"; reason.Error() != want {
 		t.Errorf("reason = %q, want %q", reason, want)
 	}
 }

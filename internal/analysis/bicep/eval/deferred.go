@@ -27,6 +27,10 @@ var (
 	// ErrUnsupported means that this package does not compute the operation for the given operands.
 	// Usually they are invalid, which the Bicep compiler reports.
 	ErrUnsupported = errors.New("unsupported operation")
+
+	// ErrOpaque is a further reason for a value whose source code does not show all that it depends
+	// on, such as the values of the variables in an operation.
+	ErrOpaque = errors.New("opaque value")
 )
 
 // Causes of diagnostics.
@@ -60,12 +64,6 @@ type UnsetParameterError struct{ Name string }
 
 // Error implements the error interface.
 func (e *UnsetParameterError) Error() string { return "parameter " + e.Name + " is not set" }
-
-// A SecureParameterError is the reason for deferring a parameter under [Config.OmitSecure].
-type SecureParameterError struct{ Name string }
-
-// Error implements the error interface.
-func (e *SecureParameterError) Error() string { return "parameter " + e.Name + " is secure" }
 
 // An AbsentError is the reason for deferring an element that a deployed resource will not have.
 // Reading the element without "?" is an error with the given cause and message.
@@ -244,12 +242,39 @@ func (s *scope) kindOf(expr syntax.Expr) value.Kind {
 
 // placeholder returns a deferred value that shows the source code of expr.
 func (s *scope) placeholder(expr syntax.Expr, reason error) source.Node {
+	if !isReference(expr) {
+		reason = value.JoinReasons(reason, ErrOpaque)
+	}
+
 	deferred := &value.Deferred{Source: "${" + s.file.Source.Code(expr.Range()) + "}", Reason: reason}
 	if err := s.at(expr).payToCreate(sizeOf(deferred)); err != nil {
 		deferred.Reason = err
 	}
 
 	return source.Node{Value: deferred, Range: expr.Range()}
+}
+
+// isReference reports whether expr only names a value, as db.properties.host and queues[0] do.
+func isReference(expr syntax.Expr) bool {
+	switch expr := expr.(type) {
+	case *syntax.Ident:
+		return true
+	case *syntax.Access:
+		return isConstant(expr.Key) && isReference(expr.Base)
+	default:
+		return false
+	}
+}
+
+func isConstant(expr syntax.Expr) bool {
+	if literal, ok := expr.(*syntax.String); ok {
+		_, isPlain := literal.Constant()
+		return isPlain
+	}
+
+	_, isLiteral := expr.(*syntax.Literal)
+
+	return isLiteral
 }
 
 // describeDeferral collects what may end up in the value of a deferred expression. It returns an

@@ -136,7 +136,7 @@ var tested = `
 			"Standard", eval.ErrUndeclared, "Standard",
 			`The name "Standard" is not declared. For a string, add single quotes: 'Standard'.`,
 		},
-		{"sizes.M1", eval.ErrUndeclared, "M1", `This value has no element "M1".`},
+		{"sizes.M1", eval.ErrUndeclared, "M1", `sizes has no element "M1".`},
 		{"tag", eval.ErrUndeclared, "tag", `The file "shared.bicep" does not declare "tag". Did you mean "tags"?`},
 		{"[tested]", eval.ErrInvalid, "[tested]", "This value depends on itself. Remove the circular reference."},
 		{"again(1)", eval.ErrInvalid, "func again(a int) int => again(a)", "This function calls itself."},

@@ -7,8 +7,8 @@
 // [value.Deferred], and the values around it are not affected. Its reason is, or joins, the
 // following errors:
 //
-//   - an [*UnsetParameterError], [*SecureParameterError], [*UnknownFunctionError],
-//     [ErrDeployTime] or [ErrUnsupported], none of which means that the file is invalid;
+//   - an [*UnsetParameterError], [*SecureError], [*UnknownFunctionError],
+//     [ErrDeployTime], [ErrUnsupported] or [ErrOpaque], none of which means that the file is invalid;
 //   - a [*diag.Diagnostic] that the user should see, which [Diagnostics] collects. Its cause is
 //     one of those that this package declares, [source.ErrSyntax] or [source.ErrTooComplex];
 //   - whatever a hook of the [Config] returned.
@@ -46,12 +46,12 @@ type Config struct {
 	// IgnoreDefaults defers the parameters that are left out, as if they had no defaults.
 	IgnoreDefaults bool
 
-	// OmitSecure defers the parameters that are marked @secure(), so that no result has their
-	// values.
+	// OmitSecure defers the parameters and outputs that are marked @secure() or whose type is not
+	// known, so that no result has their values.
 	OmitSecure bool
 
-	// Secure names the parameters that count as @secure() although this file does not mark them.
-	Secure map[string]bool
+	// Secure holds the parameters to hide because of their declaration in another file.
+	Secure map[string]*SecureError
 
 	// Resource returns what a reference to a resource evaluates to, or nil if nothing but its name
 	// is known.

@@ -342,12 +342,8 @@ func (e *Evaluator) Outputs() source.Node {
 
 	outputs := source.NewObject()
 	for _, output := range syntax.DeclsOf[*syntax.Output](e.file) {
-		n := e.Eval(output.Value)
-		if e.config.OmitSecure && e.IsSecure(output) && len(Diagnostics(n)) == 0 {
-			n = nodeOf(&value.Deferred{Reason: ErrDeployTime})
-		}
-
-		outputs.Fields[output.Symbol()] = n
+		secrecy := secrecyOf(output.Symbol(), e.outputSchema(output))
+		outputs.Fields[output.Symbol()] = e.hide(e.Eval(output.Value), secrecy, value.Deferred{})
 	}
 
 	return nodeOf(outputs)

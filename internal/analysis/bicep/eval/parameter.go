@@ -44,14 +44,10 @@ func (e *Evaluator) evalParam(param *syntax.Param) (source.Node, error) {
 	e.active[param] = true
 	defer delete(e.active, param)
 
-	declared := e.ParamSchema(param, &schema.Schema{})
-	n := e.bindParam(param, declared)
+	name, declared := param.Symbol(), e.ParamSchema(param, &schema.Schema{})
+	secrecy := cmp.Or(secrecyOf(name, declared), e.config.Secure[name])
 
-	isSecret := e.config.OmitSecure && (declared.Sensitive || e.config.Secure[param.Symbol()])
-	if isSecret && !value.IsBlank(n.Value) && Diagnostic(n.Value) == nil {
-		n = deferredParam(param, declared, &SecureParameterError{param.Symbol()})
-	}
-
+	n := e.hide(e.bindParam(param, declared), secrecy, value.Deferred{Source: "${" + name + "}", Type: declared.Kind})
 	e.values[param] = n
 
 	return n, nil
@@ -133,7 +129,7 @@ func validateParam(param *syntax.Param, declared *schema.Schema, passed source.N
 	}
 
 	subject := "It"
-	if path := violations[i].Path; path != nil && declared.Sensitive {
+	if path := violations[i].Path; path != nil && secrecyOf(param.Symbol(), declared) != nil {
 		subject, violations[i].Misspelling = "A part of it", "" // its keys may be secret too
 	} else if path != nil {
 		subject = value.PathOf(param.Symbol()).Join(path).String()

@@ -74,15 +74,15 @@ func (e *Evaluator) inherit() (source.Node, error) {
 // withoutSecure returns arguments as other values of a parameter file may read them.
 func (e *Evaluator) withoutSecure(arguments source.Node) source.Node {
 	object, ok := arguments.Value.(value.Object)
-	if !ok || !e.config.OmitSecure {
+	if !ok {
 		return arguments
 	}
 
 	omitted := value.Map{}
 
-	for _, name := range object.Keys() {
-		if e.config.Secure[name] {
-			omitted[name] = &value.Deferred{Source: "${" + name + "}", Reason: &SecureParameterError{name}}
+	for name, argument := range arguments.Fields() {
+		if reason := e.config.Secure[name]; reason != nil {
+			omitted[name] = e.hide(argument, reason, value.Deferred{Source: "${" + name + "}"}).Value
 		}
 	}
 
@@ -100,17 +100,4 @@ func (e *Evaluator) lookupInherited(name string) source.Node {
 	default:
 		return e.inherited.Get(name)
 	}
-}
-
-// SecureParameters returns the set of the file's parameters of which any part is @secure().
-func (e *Evaluator) SecureParameters() map[string]bool {
-	secure := map[string]bool{}
-
-	for _, param := range syntax.DeclsOf[*syntax.Param](e.file) {
-		if e.ParamSchema(param, nil).Sensitive {
-			secure[param.Symbol()] = true
-		}
-	}
-
-	return secure
 }
