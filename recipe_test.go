@@ -128,12 +128,14 @@ func TestRecipeRequiresItsConnection(t *testing.T) {
 func TestRecipeMistakesFailTheDelete(t *testing.T) {
 	tests := map[string]struct{ file, correct, mistaken, failure, finding string }{
 		"unguarded connection": {
-			file: "pack.bicep", correct: `{{context.resource.connections.database.name == null ? "" : `, mistaken: "{{ ",
-			failure: "context.resource.connections.database.properties.host is not set", finding: "[may-be-null]",
+			file: "pack.bicep", correct: `{{context.resource.connections.database.name == null ? "" : `,
+			mistaken: "{{ ",
+			failure:  "context.resource.connections.database.properties.host is not set", finding: "[may-be-null]",
 		},
 		"unguarded secret": {
-			file: "pack.bicep", correct: `{{context.resource.properties.apiToken == null ? "" : `, mistaken: "{{ ",
-			failure: "context.resource.properties.apiToken is not set", finding: "[may-be-null]",
+			file: "pack.bicep", correct: `{{context.resource.properties.apiToken == null ? "" : `,
+			mistaken: "{{ ",
+			failure:  "context.resource.properties.apiToken is not set", finding: "[may-be-null]",
 		},
 		"strict_paths": {
 			file: "modules/service/main.tf", correct: "strict               =", mistaken: "strict_paths =",

@@ -4,7 +4,11 @@
 package cli
 
 import (
+	"os"
+	"strings"
 	"testing"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 )
 
 func TestSanitize(t *testing.T) {
@@ -20,5 +24,26 @@ func TestSanitize(t *testing.T) {
 		if got := sanitize(input); got != want {
 			t.Errorf("sanitize(%q) = %q, want %q", input, got, want)
 		}
+	}
+}
+
+// With "render 2>log", only the standard output is a terminal.
+func TestFindingsInFileAreNotIllustrated(t *testing.T) {
+	terminal, err := os.OpenFile("/dev/ptmx", os.O_RDWR, 0)
+	if err != nil || !isTerminal(terminal) {
+		t.Skip("This needs a pseudoterminal.")
+	}
+	defer terminal.Close()
+
+	stdout := os.Stdout
+	os.Stdout = terminal
+
+	defer func() { os.Stdout = stdout }()
+
+	var log strings.Builder
+
+	err = writeFindings(&log, diag.Diagnostics{diag.Newf("No.")}, nil)
+	if err != nil || log.String() != "error: No.\n" {
+		t.Errorf("writeFindings() writes %q and returns %v, want one plain line", &log, err)
 	}
 }

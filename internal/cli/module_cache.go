@@ -8,6 +8,7 @@ import (
 	"math/big"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -26,6 +27,8 @@ type moduleCache struct {
 	roots     []string
 	installed []installedModule
 	note      func(string)
+
+	byLocation map[string]*module.Module // those that have been read, or nil after an error
 }
 
 // An installedModule is an entry of Terraform's .terraform/modules/modules.json.
@@ -35,15 +38,21 @@ type installedModule struct {
 	root string // the directory that Dir is relative to
 }
 
-// openModuleCache opens the given directories, each of which must be Bicep's cache or one in which
-// terraform get has run. note receives the reasons why a module in them is not used.
-func openModuleCache(directories []string, note func(string)) (*moduleCache, error) {
-	c := &moduleCache{roots: directories, note: note}
+// openModuleCache opens the given directories, each of which is Bicep's cache or one in which
+// terraform get has run. note receives the reasons why a directory or a module in it is not used.
+// Those are no errors, so that one command line serves before a download and for any kind of pack.
+func openModuleCache(directories []string, note func(string)) *moduleCache {
+	c := &moduleCache{roots: slices.Clone(directories), note: note, byLocation: map[string]*module.Module{}}
 
-	for _, root := range directories {
+	for i, root := range directories {
+		// No shell expands the tilde in -module-cache=~/.bicep, or in the arguments of a hook.
+		if home, err := os.UserHomeDir(); err == nil && strings.HasPrefix(root, "~/") {
+			root = filepath.Join(home, root[len("~/"):])
+			c.roots[i] = root
+		}
+
 		if !isDirectory(filepath.Join(root, bicepModules)) && !isDirectory(filepath.Join(root, terraformModules)) {
-			return nil, diag.Newf("%s is not a module cache. Pass ~/.bicep after bicep restore, "+
-				"or the directory in which terraform get has run.", diag.Quote(root))
+			note(diag.Quote(directories[i]) + " has no downloaded modules.")
 		}
 
 		var manifest struct{ Modules []installedModule }
@@ -59,7 +68,7 @@ func openModuleCache(directories []string, note func(string)) (*moduleCache, err
 		}
 	}
 
-	return c, nil
+	return c
 }
 
 // find implements [workspace.Options.FindModule].
@@ -80,33 +89,42 @@ func (c *moduleCache) find(language module.Language, source string) *module.Modu
 		return nil
 	}
 
-	m, err := readModule(location)
-	if err != nil {
-		c.note(err.Error())
+	if _, isRead := c.byLocation[location]; !isRead {
+		m, err := readModule(location)
+		if err != nil {
+			c.note(err.Error())
+		}
+
+		c.byLocation[location] = m
 	}
 
-	return m
+	if m := c.byLocation[location]; m != nil && m.Language == language {
+		return m
+	}
+
+	return nil
 }
 
-// locateTerraform returns the directory of a module, or "". Terraform normalizes the sources that it
-// records, so only the key is certain to match.
+// locateTerraform returns the directory of a module, or "". What the script has downloaded comes
+// first, then a module with the same source that another configuration calls.
 func (c *moduleCache) locateTerraform(d download) string {
-	for _, m := range c.installed {
-		isSame := m.Source == d.Source || d.Version != "" && strings.HasSuffix(m.Source, "/"+d.Source)
+	hasKey := func(m installedModule) bool { return m.Key == d.Key }
 
-		location := filepath.Join(m.root, m.Dir)
-		if (m.Key == d.Key || isSame && m.Version == d.Version) && existsBelow(m.root, location) {
-			return location
-		}
-	}
+	// Terraform adds the host of the default registry to the sources that it records.
+	sources := []string{d.Source, "registry.terraform.io/" + d.Source, "registry.opentofu.org/" + d.Source}
+	hasSource := func(m installedModule) bool { return slices.Contains(sources, m.Source) && m.Version == d.Version }
 
 	// After any error, Terraform keeps what it has downloaded, but may write no manifest.
-	address, _, _ := strings.Cut(strings.Replace(d.Source, "://", ":", 1), "?")
-	_, subdirectory, _ := strings.Cut(address, "//")
-
+	var unlisted []installedModule
 	for _, root := range c.roots {
-		if location := filepath.Join(root, terraformModules, d.Key, subdirectory); existsBelow(root, location) {
-			return location
+		unlisted = append(unlisted, installedModule{Key: d.Key, Dir: d.Directory(), root: root})
+	}
+
+	for _, matches := range []func(installedModule) bool{hasKey, hasSource} {
+		for _, m := range slices.Concat(c.installed, unlisted) {
+			if location := filepath.Join(m.root, m.Dir); matches(m) && existsBelow(m.root, location) {
+				return location
+			}
 		}
 	}
 

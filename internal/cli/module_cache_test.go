@@ -13,12 +13,14 @@ import (
 func TestModuleCacheLocations(t *testing.T) {
 	keyed, _ := newDownload(module.Terraform, "github.com/a/b")
 	unlisted, _ := newDownload(module.Terraform, "git::https://a.io/z//sub?ref=v1")
-	cache := moduleCache{roots: []string{"cache"}, installed: []installedModule{
+	cache := moduleCache{roots: []string{"cache"}, byLocation: map[string]*module.Module{}}
+	cache.installed = []installedModule{
+		{Source: "tf.example.com/acme/fork/aws", Version: "1.0", Dir: "fork", root: "cache"},
 		{Source: "registry.terraform.io/acme/db/aws", Version: "1.0", Dir: "registry", root: "cache"},
 		{Source: "git::https://a.io/x/y?ref=a:b", Dir: "git", root: "cache"},
 		{Source: "git::https://github.com/a/b.git", Key: keyed.Key, Dir: "keyed", root: "cache"},
 		{Source: "outside", Dir: "..", root: "cache"},
-	}}
+	}
 
 	t.Chdir(t.TempDir())
 
@@ -36,6 +38,8 @@ func TestModuleCacheLocations(t *testing.T) {
 		{module.Bicep, "a.io/x y:1", "br/a.io/x y/1$", false},
 		{module.Terraform, "acme/db/aws:1.0", "registry", true},
 		{module.Terraform, "acme/db/aws:2.0", "registry", false},
+		{module.Terraform, "acme/fork/aws:1.0", "fork", false},
+		{module.Terraform, "tf.example.com/acme/fork/aws:1.0", "fork", true},
 		{module.Terraform, "me/db/aws:1.0", "registry", false},
 		{module.Terraform, "git::https://a.io/x/y?ref=a:b", "git", true},
 		{module.Terraform, "github.com/a/b", "keyed", true},

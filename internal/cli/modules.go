@@ -31,6 +31,15 @@ type download struct {
 	Source, Version string
 }
 
+// Directory returns the path at which terraform get puts the module, including the subdirectory that
+// follows "//" in its source.
+func (d download) Directory() string {
+	address, _, _ := strings.Cut(strings.Replace(d.Source, "://", ":", 1), "?")
+	_, subdirectory, _ := strings.Cut(address, "//")
+
+	return path.Join(terraformModules, d.Key, path.Join("/", subdirectory))
+}
+
 // plainSource matches the sources that need no escaping in a shell, in Bicep or in HCL, and that are
 // not local paths. The files may come from a pull request, so the script contains no others.
 var plainSource = regexp.MustCompile(`^\w[\w.:/@?=&%+~-]*$`)
@@ -53,9 +62,13 @@ func runModules(args []string, stdout, stderr io.Writer) (int, error) {
 		return exitFailure, err
 	}
 
-	recipes, broken := lint.AllRecipes(ws)
-	if broken != nil {
-		return exitFailure, broken
+	recipes, unread, invalid := lint.AllRecipes(ws)
+	if invalid != nil {
+		return exitFailure, invalid
+	}
+
+	for _, d := range unread {
+		r.note(d.Error() + " The modules of this pack may be left out.")
 	}
 
 	if len(recipes) == 0 {

@@ -118,12 +118,7 @@ func (o *options) load(stderr io.Writer) (*workspace.Workspace, *reader, error) 
 	}
 
 	// A directory of types is usually a clone of a catalog, whose packs are not the user's either.
-	r, err := readPaths(unifySpelling(o.paths), slices.Concat(o.exclude, o.types), stderr)
-	if err != nil {
-		return nil, nil, err
-	}
-
-	cache, err := openModuleCache(o.caches, r.note)
+	r, err := readPaths(o.paths, slices.Concat(o.exclude, o.types), stderr)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -133,7 +128,7 @@ func (o *options) load(stderr io.Writer) (*workspace.Workspace, *reader, error) 
 		OmitSecure:      true,
 		Modules:         modules,
 		OptionalModules: optional,
-		FindModule:      cache.find,
+		FindModule:      openModuleCache(o.caches, r.note).find,
 		Named:           r.named,
 		Types:           types,
 		Open:            r.open,
@@ -175,7 +170,12 @@ func (o *options) readModules() (modules map[string]*module.Module, configured [
 			return nil, nil, diag.Newf("The option -module must have the form SOURCE=PATH, not %s.", diag.Quote(arg))
 		}
 
-		locations[arg[:separator]] = arg[separator+1:]
+		address, location := arg[:separator], arg[separator+1:]
+		if other, isRepeated := locations[address]; isRepeated && other != location {
+			return nil, nil, diag.Newf("The option -module has two paths for %s. Pass only one.", diag.Quote(address))
+		}
+
+		locations[address] = location
 	}
 
 	for address, location := range o.modules {

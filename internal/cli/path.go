@@ -133,27 +133,21 @@ func isSameFile(a, b string) bool {
 	return errors.Join(firstErr, secondErr) == nil && os.SameFile(first, second)
 }
 
-// unifySpelling returns paths in a form in which their directories can be compared, which decides
-// what is beside or nearest to what. If several paths lead to the files, they all become relative
-// to the working directory, with the links in their directories resolved.
-func unifySpelling(paths []string) []string {
-	working, err := realPath(".")
-	if err != nil || len(paths) == 1 {
-		return paths
+// canonicalPath returns the shortest path from the working directory to a file or a directory, with
+// the links in its directories resolved. Names in this form can be compared, which decides what is
+// beside, nearest to or excluded by what. It returns name itself if its directory does not exist.
+func canonicalPath(name string) string {
+	directory, base := filepath.Split(name)
+	if isDirectory(name) {
+		directory, base = name, ""
 	}
 
-	unified := slices.Clone(paths)
+	working, workingErr := realPath(".")
+	target, targetErr := realPath(directory)
 
-	for i, name := range paths {
-		directory, base := filepath.Split(name)
-		if isDirectory(name) {
-			directory, base = name, ""
-		}
-
-		if target, err := realPath(directory); err == nil {
-			unified[i] = filepath.Join(relativePath(working, target), base)
-		}
+	if errors.Join(workingErr, targetErr) != nil {
+		return name
 	}
 
-	return unified
+	return relativePath(working, filepath.Join(target, base))
 }

@@ -6,7 +6,6 @@ package cli
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/lint"
@@ -56,7 +55,7 @@ func (c count) String() string {
 var omissionTexts = map[render.OmissionKind]struct{ one, several, advice string }{
 	render.NoManifest: {
 		"the properties of", "the properties of",
-		"Pass manifests with -types. Radius's own are in https://github.com/radius-project/resource-types-contrib.",
+		"None of the manifests has such a type. Correct the name, or pass its manifest with -types.",
 	},
 	render.NoRecipe: {
 		"the recipe for", "the recipes for",
@@ -102,19 +101,31 @@ var omissionTexts = map[render.OmissionKind]struct{ one, several, advice string 
 // maxNames is the number of names that the summary lists for each kind of omission.
 const maxNames = 3
 
-// summarizeOmissions returns a line for each kind of omission: what is missing, and how to supply it.
+// summarizeOmissions returns a line for each kind of omission and each way to supply it: what is
+// missing, and that advice.
 func summarizeOmissions(omissions []render.Omission) []string {
-	byKind, advice := map[render.OmissionKind][]string{}, map[render.OmissionKind]string{}
+	type group struct {
+		kind   render.OmissionKind
+		advice string
+	}
+
+	var groups []group
+
+	byGroup := map[group][]string{}
 
 	for _, o := range omissions {
-		byKind[o.Kind] = append(byKind[o.Kind], diag.Quote(o.Name))
-		advice[o.Kind] = cmp.Or(advice[o.Kind], o.Advice, omissionTexts[o.Kind].advice)
+		g := group{o.Kind, cmp.Or(o.Advice, omissionTexts[o.Kind].advice)}
+		if byGroup[g] == nil {
+			groups = append(groups, g)
+		}
+
+		byGroup[g] = append(byGroup[g], diag.Quote(o.Name))
 	}
 
 	var lines []string
 
-	for _, kind := range slices.Sorted(maps.Keys(byKind)) {
-		names, text := slices.Compact(slices.Sorted(slices.Values(byKind[kind]))), omissionTexts[kind]
+	for _, g := range groups {
+		names, text := slices.Compact(slices.Sorted(slices.Values(byGroup[g]))), omissionTexts[g.kind]
 
 		subject := text.several
 		if len(names) == 1 {
@@ -125,7 +136,7 @@ func summarizeOmissions(omissions []render.Omission) []string {
 			names = append(names[:maxNames], fmt.Sprintf("%d more", len(names)-maxNames))
 		}
 
-		lines = append(lines, fmt.Sprintf("%s %s. %s", subject, diag.List(names, "and"), advice[kind]))
+		lines = append(lines, fmt.Sprintf("%s %s. %s", subject, diag.List(names, "and"), g.advice))
 	}
 
 	return lines

@@ -53,8 +53,9 @@ type Diagnostic struct {
 	// Path is the parameter or argument that the problem concerns.
 	Path *value.Path
 
-	// Environments names the environments in which the problem occurs, if it does not occur in all.
-	Environments []string
+	// Environments and ParameterFiles name those with which the problem occurs, if it does not occur
+	// with all.
+	Environments, ParameterFiles []string
 
 	// Excerpt is the source code to show with the message.
 	Excerpt Excerpt
@@ -130,6 +131,10 @@ func (d *Diagnostic) Text() string {
 
 	if len(d.Environments) > 0 {
 		text += " This applies only in " + QuotedList(d.Environments, "and") + "."
+	}
+
+	if len(d.ParameterFiles) > 0 {
+		text += " This applies only with " + QuotedList(d.ParameterFiles, "and") + "."
 	}
 
 	switch {

@@ -4,6 +4,8 @@
 package provider_test
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/hashicorp/terraform-plugin-testing/knownvalue"
@@ -30,3 +32,15 @@ output "result" {
 }
 
 func TestCheckFunction(t *testing.T) { runFixtures(t, "check") }
+
+func TestCheckFunctionHidesSecureParameters(t *testing.T) {
+	for decorator, want := range map[string]bool{"": true, "@secure()\n": false} {
+		compared := strings.Replace(pack, `sise == "S"`, `size == "${token}"`, 1)
+		files := object{"pack.bicep": decorator + "param token string\n" + compared, "types.yaml": manifest}
+
+		findings := fmt.Sprint(call(t, "check", files, object{"parameters": object{"token": "hunter2"}}))
+		if strings.Contains(findings, "hunter2") != want {
+			t.Errorf("with %q: findings = %s, want the value in them: %t", decorator, findings, want)
+		}
+	}
+}

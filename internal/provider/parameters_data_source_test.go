@@ -251,3 +251,23 @@ func TestParametersDataSourceDotsAsKey(t *testing.T) {
 	checkEqual(t, formatDiagnostics(diags), "")
 	checkEqual(t, state["resolved"], object{"n": json.Number("1")})
 }
+
+// While a list of secrets is unknown, it may protect what the other arguments do not.
+func TestAccParametersDataSourceUnknownSecretList(t *testing.T) {
+	runSteps(t, acctest.TerraformData, outputStep(`
+resource "terraform_data" "names" {
+  input = ["password"]
+}
+
+data "paramresolver_parameters" "test" {
+  context              = { resource = { properties = { password = "hunter2" } } }
+  parameters           = { password = "{{context.resource.properties.password}}" }
+  sensitive_paths      = ["context.resource.properties.password2"]
+  sensitive_parameters = terraform_data.names.output
+  strict               = true
+}
+
+output "result" {
+  value = data.paramresolver_parameters.test.resolved
+}`, knownvalue.ObjectExact(checks{})))
+}

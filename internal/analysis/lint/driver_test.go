@@ -48,6 +48,7 @@ func load(t failer, options value.Map, inputs map[string]string) *workspace.Work
 
 	ws, err := workspace.Load(fixture.Files(inputs), workspace.Options{
 		Parameters: value.MapOf(options["parameters"]),
+		OmitSecure: true,
 		Modules:    modules,
 		Open:       func(string) (*source.File, error) { return nil, fs.ErrNotExist },
 	})

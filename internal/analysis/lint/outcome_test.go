@@ -4,6 +4,7 @@
 package lint_test
 
 import (
+	"cmp"
 	"maps"
 	"path"
 	"regexp"
@@ -17,6 +18,7 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/render"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/fixture"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
 // damage changes one token or one line of a file.
@@ -65,6 +67,45 @@ func TestRenderFailsWheneverCheckDoes(t *testing.T) {
 			t.Fatalf("check succeeds despite:\n%s", fixture.Lines(preview.Errors...))
 		}
 	})
+}
+
+// The application uses the only recipe, whether the environment lists its pack or borrows it. check
+// and render must then report the same errors, and only for what the environment does not replace.
+func TestCheckAndRenderJudgeTheSameRecipes(t *testing.T) {
+	const application = `param environment string
+resource db 'Acme.Data/caches@2026-01-01' = { name: 'db', properties: { environment: environment } }`
+
+	isValid := map[string]bool{
+		"'abc'": true, "'abc{{context.resource.name}}'": true,
+		"''": false, "{}": false, `'{{context.resource.properties.sise == "S" ? "abc" : "def"}}'`: false,
+	}
+	values := slices.Sorted(maps.Keys(isValid))
+
+	for _, inPack := range values {
+		for _, override := range append(values, "") {
+			for _, packs := range []string{"recipePacks: [pack.id]", "simulated: false"} {
+				if override != "" {
+					packs += ", recipeParameters: { 'Acme.Data/caches': { a: " + override + " } }"
+				}
+
+				platform := packWith(bicepRecipe+"parameters: { a: "+inPack+" }") + environmentWith("prod", packs)
+				ws := load(t, value.Map{"modules": value.Map{"a.io/m": value.String("m.bicep")}}, map[string]string{
+					"platform.bicep": platform, "app.bicep": application, "types.yaml": cachesManifest,
+					"m.bicep": "@minLength(3)\nparam a string",
+				})
+
+				for _, environment := range []string{"", "prod"} {
+					report, _ := lint.Check(ws, lint.Options{Environments: []string{environment}})
+					checked := fixture.Lines(report.Findings.Errors()...)
+					rendered := fixture.Lines(lint.Render(ws, render.Options{Environment: environment}).Failures()...)
+
+					if checked != rendered || (checked == "") != isValid[cmp.Or(override, inPack)] {
+						t.Errorf("%s\nin %q: check reports %q, and render %q", platform, environment, checked, rendered)
+					}
+				}
+			}
+		}
+	}
 }
 
 func TestSuppressionHidesNoOtherFinding(t *testing.T) {

@@ -5,7 +5,6 @@ package lint
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/matrix"
@@ -80,27 +79,15 @@ func checkComparedCollections(pass *Pass, e *expression) {
 	}
 }
 
-// An equalityChecker knows which values the fixed fields of a context can have.
-type equalityChecker struct {
-	// environments maps a name in lower case to its spellings.
-	environments map[string][]string
-
-	// uses records which types have a recipe with which expression.
-	uses map[expressionUse]bool
-}
+// An equalityChecker knows which types have a recipe with which expression.
+type equalityChecker map[expressionUse]bool
 
 type expressionUse struct{ source, lowerCaseType string }
 
 func checkNeverEqual(pass *Pass) {
-	c := equalityChecker{environments: map[string][]string{}, uses: map[expressionUse]bool{}}
-
-	for _, name := range pass.ws.EnvironmentNames() {
-		key := strings.ToLower(name)
-		c.environments[key] = append(c.environments[key], name)
-	}
-
+	c := equalityChecker{}
 	for _, e := range pass.expressions {
-		c.uses[expressionUse{e.Source, strings.ToLower(e.recipe.Type)}] = true
+		c[expressionUse{e.Source, strings.ToLower(e.recipe.Type)}] = true
 	}
 
 	for _, e := range pass.expressions {
@@ -131,14 +118,12 @@ func (c equalityChecker) check(pass *Pass, e *expression, s side) {
 
 // whyNotField says why the files rule out that a path equals text, or returns "".
 func (c equalityChecker) whyNotField(e *expression, path *paramresolver.Path, text string) string {
-	spellings := c.environments[strings.ToLower(text)]
-	holdsID := path.Property == "environment" || path.Property == "application"
+	// Radius accepts an empty application.
+	holdsID := path.Property == "environment" || path.Property == "application" && text != ""
 
 	switch {
-	case path.Text == "context.resource.type" && !c.uses[expressionUse{e.Source, strings.ToLower(text)}]:
+	case path.Text == "context.resource.type" && !c[expressionUse{e.Source, strings.ToLower(text)}]:
 		return fmt.Sprintf("this recipe is for %s.", diag.Quote(e.recipe.Type))
-	case path.Text == "context.environment.name" && len(spellings) > 0 && !slices.Contains(spellings, text):
-		return fmt.Sprintf("the environment is called %s.", diag.Quote(spellings[0]))
 	case holdsID && !strings.HasPrefix(text, "/"):
 		return fmt.Sprintf("it is an ID. For the name, read context.%s.name.", path.Property)
 	default:

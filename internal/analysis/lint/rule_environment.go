@@ -72,7 +72,7 @@ func checkSharedNamespaces(pass *Pass) {
 
 // checkEmptyNamespace relies on pkg/recipes/configloader/environment.go in Radius.
 func checkEmptyNamespace(pass *Pass, e *expression) {
-	providers := e.recipe.Environment.Providers()
+	providers := e.recipe.providers()
 	if !providers.IsObject() || e.template.fragment || !value.IsNull(value.Lookup(providers.Value, "kubernetes")) {
 		return
 	}

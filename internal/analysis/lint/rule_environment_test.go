@@ -128,14 +128,14 @@ func TestEnvironmentFields(t *testing.T) {
 			"bicepSettings: 'a/b'", "terraformSettings: 'a/b'", aws("region: 'a/b'"), "providers: 'a/b'",
 			"providers: { aws: 'a/b' }", "providers: { kubernetes: { namespace: 'a/b' } }",
 		},
-		"recipe-field ''":                 {aws("region: ''")},
-		"recipe-field 1":                  {aws("region: 1")},
-		"recipe-field aws":                {aws(""), aws("region: null")},
-		"recipe-field regoin":             {aws("regoin: 'a'")},
-		"misplaced-key scope":             {aws("scope: 'a'")},
-		"misplaced-key parameters":        {override("parameters: {}")},
-		"replaces-object tags":            {override("tags: { a: 2 }")},
-		"no-such-name 'acme.data/caches'": {"recipeParameters: { 'acme.data/caches': {} }"},
+		"recipe-field ''":                     {aws("region: ''")},
+		"recipe-field 1":                      {aws("region: 1")},
+		"recipe-field aws":                    {aws(""), aws("region: null")},
+		"recipe-field regoin":                 {aws("regoin: 'a'")},
+		"misplaced-key scope":                 {aws("scope: 'a'")},
+		"unknown-recipe-parameter parameters": {override("parameters: {}")},
+		"replaces-object tags":                {override("tags: { a: 2 }")},
+		"no-such-name 'acme.data/caches'":     {"recipeParameters: { 'acme.data/caches': {} }"},
 	} {
 		for _, fields := range all {
 			checkFindings(t, want, "", packWith(bicepRecipe+"parameters: { tags: { a: 1, b: 1 } }")+

@@ -4,6 +4,9 @@
 package lint
 
 import (
+	"slices"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/workspace"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/exprcheck"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
@@ -32,9 +35,12 @@ func init() {
 		&Rule{
 			ID:       "suspicious-literal",
 			Severity: diag.Warning,
-			Doc: "A value is compared with a string that begins or ends with a space, or with a number such as " +
-				"`8.0`, whose string form is `\"8\"`. The comparison is unlikely to match the intended value.",
-			Run: fromCheck(exprcheck.SuspiciousLiterals, isComparedWithNumber),
+			Doc: "A value is compared with a string that begins or ends with a space, with a number such as " +
+				"`8.0`, whose string form is `\"8\"`, or with the name of an environment in another case. " +
+				"The comparison is unlikely to match the intended value.",
+			Run: inSequence(
+				fromCheck(exprcheck.SuspiciousLiterals, isComparedWithNumber), eachExpression(checkEnvironmentName),
+			),
 		},
 		&Rule{
 			ID:       "expression-in-literal",
@@ -112,6 +118,20 @@ func isComparedWithNumber(at site) bool {
 	}
 
 	return false
+}
+
+func checkEnvironmentName(pass *Pass, e *expression) {
+	for _, s := range e.comparisonSides() {
+		name, _ := paramresolver.LiteralValue(s.other).(value.String)
+		similar := pass.ws.EnvironmentsNamed(string(name))
+		isExact := func(environment *workspace.Environment) bool { return environment.Name == string(name) }
+		differsInCase := len(similar) > 0 && !slices.ContainsFunc(similar, isExact)
+
+		if differsInCase && e.code(s.operand) == "context.environment.name" {
+			pass.reportf(e.at(s.other.Span()), "The comparison is case-sensitive, and the environment is called %s.",
+				diag.Quote(similar[0].Name))
+		}
+	}
 }
 
 func checkKeys(pass *Pass, r *recipe) {

@@ -26,8 +26,8 @@ func init() {
 		&Rule{
 			ID:       "duplicate",
 			Severity: diag.Error,
-			Doc: "An environment has two recipes for one resource type, or a name refers to two different types, " +
-				"packs or environments, and neither is closer in the directory tree. " +
+			Doc: "An environment has two recipes for one resource type, or a name refers to two different types " +
+				"or packs, and neither is closer in the directory tree. " +
 				"The definition to use is ambiguous.",
 			Causes: []error{workspace.ErrDuplicate, resourcetype.ErrDuplicate},
 		},

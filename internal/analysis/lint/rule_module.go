@@ -104,7 +104,7 @@ func reportViolations(pass *Pass, r *recipe, isRelevant func(schema.Violation) b
 
 	for _, name := range r.Parameters.Keys() {
 		input := r.Module.Input(name)
-		if input == nil {
+		if input == nil || pass.mayBeOverridden(r, name) {
 			continue
 		}
 
@@ -122,12 +122,47 @@ func reportViolations(pass *Pass, r *recipe, isRelevant func(schema.Violation) b
 				d := pass.reportf(r.atParameter(name, violation.Path), "%s", violation.Describe(subjectWith(label)))
 				d.Suggestion, d.Sensitive = violation.Suggestion, input.Sensitive
 
-				if r.TakesContext() && workspace.HasExpression(r.Parameters.Get(name).At(violation.Path)) {
+				switch rejected := (source.Node{Value: v}).At(violation.Path); {
+				case r.TakesContext() && workspace.HasExpression(r.Parameters.Get(name).At(violation.Path)):
 					d.Advice = "A module that declares context receives the expression as a string, not its result."
+				case label != "" && pass.mayQuote(r, name, rejected):
+					d.Advice = "The value is " + quoteScalar(rejected.Value) + "."
 				}
 			}
 		}
 	}
+}
+
+// mayBeOverridden reports whether an environment replaces a parameter of a recipe that is checked
+// without one. The value in the pack may then be a placeholder.
+func (m *model) mayBeOverridden(r *recipe, name string) bool {
+	replaces := func(override source.Node) bool { return override.Get(name).Exists() }
+	return !r.Environment.IsDeclared() && slices.ContainsFunc(m.ws.Overrides(r.ResourceType), replaces)
+}
+
+// mayQuote reports whether a part of a resolved parameter is a scalar that cannot be a secret.
+func (m *model) mayQuote(r *recipe, name string, n source.Node) bool {
+	readsSecret := func(e *expression) bool {
+		return slices.ContainsFunc(e.properties, r.isSensitive)
+	}
+
+	for _, t := range r.templates {
+		if t.path.Root() == name && slices.ContainsFunc(t.expressions, readsSecret) {
+			return false
+		}
+	}
+
+	isScalar := n.Exists() && value.IsKnown(n.Value) && !n.Value.Kind().IsCollection()
+
+	return isScalar && m.ws.OmitSecure && !r.Module.Input(name).Sensitive
+}
+
+func quoteScalar(v value.Value) string {
+	if v.Kind() == value.KindString {
+		return quoteResult(v)
+	}
+
+	return value.Display(v)
 }
 
 // atParameter returns the site of a value inside a parameter. A directive above the parameter
@@ -190,13 +225,8 @@ func mayHaveTemplate(r *recipe, name string) bool {
 func checkRequiredInputs(pass *Pass, r *recipe) {
 	sources := []source.Node{r.Parameters}
 
-	// A pack may leave inputs to its environments. Each one that is known to use the pack is
-	// checked on its own. If there is none, the overrides of all environments count.
+	// If no environment is known to use the recipe, the overrides of all environments count.
 	if !r.Environment.IsDeclared() {
-		if slices.ContainsFunc(pass.ws.Environments, r.sharesPackWith) {
-			return
-		}
-
 		sources = append(sources, pass.ws.Overrides(r.ResourceType)...)
 	}
 
@@ -212,16 +242,9 @@ func checkRequiredInputs(pass *Pass, r *recipe) {
 
 	if missing := r.Module.MissingInputs(names); len(missing) > 0 {
 		pass.reportf(r.atType(), "The module requires %s, which neither the pack nor the environment sets, "+
-			"so the deployment fails. "+
-			"Set every required input in the recipe's parameters.", diag.QuotedList(missing, "and"))
+			"so the deployment fails unless the developer sets every such input in recipe.parameters.",
+			diag.QuotedList(missing, "and"))
 	}
-}
-
-// sharesPackWith reports whether another environment has a pack of the recipe's environment.
-func (r *recipe) sharesPackWith(other *workspace.Environment) bool {
-	return slices.ContainsFunc(r.Environment.Packs, func(pack *workspace.Pack) bool {
-		return slices.Contains(other.Packs, pack)
-	})
 }
 
 // checkModuleOutputs anticipates the validation in pkg/recipes/util/outputs.go of Radius.

@@ -174,7 +174,7 @@ func reportUnmapped(pass *Pass, r *recipe, s *schema.Schema, path *value.Path, e
 			continue
 		}
 
-		advice := "Map a module output to the property."
+		advice := "Map a module output to the property. If the module has none, applications cannot read the property."
 		if similar := diag.Closest(name, mapping.Keys()); similar != "" {
 			advice = diag.Quote(similar) + " may be a misspelling of that name."
 		}

@@ -60,7 +60,7 @@ func checkPaths(pass *Pass, e *expression) {
 }
 
 func checkProviderPaths(pass *Pass, e *expression) {
-	providers := e.recipe.Environment.Providers()
+	providers := e.recipe.providers()
 	if !providers.IsObject() || e.template.fragment {
 		return
 	}

@@ -29,7 +29,7 @@ func init() {
 			ID:       "unknown-type",
 			Severity: diag.Warning,
 			Doc: "No manifest defines the type of a recipe or a resource, so its properties are not checked. " +
-				"The rule also reports an API version of `Radius.Core` that is newer than this provider.",
+				"The rule also reports a type or an API version of `Radius.Core` that this provider does not know.",
 			Run:    checkTypesKnown,
 			Causes: []error{workspace.ErrUnknownVersion},
 		},
@@ -64,9 +64,9 @@ func checkTypesKnown(pass *Pass) {
 		resources[strings.ToLower(resource.Type.Name)]++
 	}
 
-	reported := map[string]bool{}
+	known, reported := pass.ws.Types.Names(), map[string]bool{}
 
-	report := func(at site, suggestion string) {
+	report := func(at site) {
 		key := strings.ToLower(at.resourceType)
 		if reported[key] {
 			return
@@ -75,30 +75,30 @@ func checkTypesKnown(pass *Pass) {
 		reported[key] = true
 
 		d := pass.reportf(at, "No manifest describes this type, so %s.", describeUnchecked(resources[key]))
-		d.Suggestion = suggestion
-		d.OrAdvise(manifestAdvice(at.resourceType))
+		d.Advice, d.Suggestion = manifestAdvice(at.resourceType, known), similarType(at.resourceType, known)
 	}
-
-	known := pass.ws.Types.Names()
 
 	for _, r := range pass.recipes {
 		if pass.ws.Types.Has(r.Type) {
 			continue
 		}
 
-		// The author may have added an API version, or used the wrong namespace.
-		name, _, _ := strings.Cut(r.Type, "@")
-		similar := cmp.Or(diag.Closest(name, known), diag.Closest(path.Base(name), known))
-
 		needsSchema := len(r.withExpressions()) > 0 || len(r.Outputs().Keys()) > 0
-		if needsSchema || similar != "" {
-			report(site{rng: r.Definition.Key, resourceType: r.Type}, similar)
+		if needsSchema || similarType(r.Type, known) != "" {
+			report(site{rng: r.Definition.Key, resourceType: r.Type})
 		}
 	}
 
 	for _, resource := range pass.applications.Untyped {
-		report(site{rng: resource.Type.Range, resourceType: resource.Type.Name}, "")
+		report(site{rng: resource.Type.Range, resourceType: resource.Type.Name})
 	}
+}
+
+// similarType returns the known type that an unknown one may be meant to be, or "". The author may
+// also have added an API version, or used the wrong namespace.
+func similarType(resourceType string, known []string) string {
+	name, _, _ := strings.Cut(resourceType, "@")
+	return cmp.Or(diag.Closest(name, known), diag.Closest(path.Base(name), known))
 }
 
 func describeUnchecked(resources int) string {
@@ -112,13 +112,16 @@ func describeUnchecked(resources int) string {
 	}
 }
 
-func manifestAdvice(resourceType string) string {
-	if workspace.IsOfficialType(resourceType) {
+func manifestAdvice(resourceType string, known []string) string {
+	switch {
+	case !workspace.IsOfficialType(resourceType):
+		return "Correct its name, or pass its manifest too."
+	case slices.ContainsFunc(known, workspace.IsOfficialType):
+		return "Correct its name, or pass the revision of Radius's manifests that has it."
+	default:
 		return "Clone https://github.com/radius-project/resource-types-contrib, and pass its manifests " +
 			"(on the command line, with -types)."
 	}
-
-	return "Pass its manifest too."
 }
 
 func checkWrapped(pass *Pass, r *recipe) {

@@ -119,8 +119,9 @@ func providerSource(requirement hcl.Expression) string {
 	for _, pair := range pairs {
 		key, _ := pair.Key.Value(nil)
 		address, _ := pair.Value.Value(nil)
+		isString := address.Type() == cty.String && address.IsKnown() && !address.IsNull()
 
-		if key.RawEquals(cty.StringVal("source")) && address.Type() == cty.String && address.IsKnown() && !address.IsNull() {
+		if isString && key.RawEquals(cty.StringVal("source")) {
 			return address.AsString()
 		}
 	}

@@ -49,10 +49,6 @@ func checkAlternatives(ws *workspace.Workspace, entrypoint *workspace.Entrypoint
 		r := d.evaluate(instance)
 		d.resources = append(d.resources, r)
 
-		if r.class == misspelled {
-			diags = append(diags, r.misspelledTypeError())
-		}
-
 		if r.class == managed && r.Err() == nil {
 			diags = append(diags, r.validateType()...)
 			diags = append(diags, d.validateIDs(r)...)

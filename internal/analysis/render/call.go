@@ -5,6 +5,7 @@ package render
 
 import (
 	"errors"
+	"strings"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/matrix"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
@@ -22,6 +23,9 @@ type call struct {
 	own, written source.Node
 
 	resolver paramresolver.Resolver
+
+	// connected holds the resources of the deployment that this one is connected to, by connection.
+	connected map[string]*resource
 }
 
 // newCall merges the parameters of a resource that has a recipe. Like Radius in
@@ -32,11 +36,17 @@ func (d *deployment) newCall(r *resource) call {
 		own = settings // it may have any parameters
 	}
 
+	connected := map[string]*resource{}
+	for name, connection := range value.MapOf(value.Lookup(r.writtenProperties(), "connections")) {
+		connected[name] = d.resourceWithID(value.Lookup(connection, "source"))
+	}
+
 	return call{
-		resource: r,
-		own:      own,
-		written:  workspace.MergeParameters(r.recipe.Parameters, own),
-		resolver: paramresolver.Resolver{Context: d.context(r)},
+		resource:  r,
+		connected: connected,
+		own:       own,
+		written:   workspace.MergeParameters(r.recipe.Parameters, own),
+		resolver:  paramresolver.Resolver{Context: d.context(r)},
 	}
 }
 
@@ -94,7 +104,9 @@ func (c call) resolve(present presenter) (value.Value, diag.Diagnostics) {
 			case mayBeReplaced(c.written, path):
 				return matrix.Placeholder(e.Source, c.written.Value)
 			default:
+				c.adviseOnConnectedSecret(e, errs)
 				failures = append(failures, errs...)
+
 				return matrix.Placeholder(e.Source, leaf)
 			}
 		})
@@ -109,6 +121,21 @@ func (c call) resolve(present presenter) (value.Value, diag.Diagnostics) {
 	}
 
 	return resolved, failures
+}
+
+// adviseOnConnectedSecret replaces the advice for an expression that fails because it reads a
+// sensitive property of a connected resource. Neither setting the property nor a default helps.
+func (c call) adviseOnConnectedSecret(e paramresolver.Expression, errs diag.Diagnostics) {
+	path, ok := paramresolver.Select(e.Root, c.resolver.Read)[0].(*paramresolver.Path)
+	if !ok || c.connected[path.Connection] == nil {
+		return
+	}
+
+	if c.connected[path.Connection].schema.At(value.PathOf(strings.Split(path.Property, ".")...)).IsSensitive() {
+		errs[0].Suggestion = ""
+		errs[0].Advice = "Radius erases the sensitive values of a connected resource, so this is always null. " +
+			"Pass the module the name of the secret instead, or set the value in a sensitive property of this resource."
+	}
 }
 
 // mayBeReplaced reports whether a deferred spread may replace the value at a path.

@@ -20,8 +20,8 @@ import (
 // requireRecipes reports each resource whose recipe is not in the files.
 func (d *deployment) requireRecipes() {
 	for _, r := range d.resources {
-		if r.missingRecipe != "" {
-			d.block(r.owner, r.typeErrorf(workspace.ErrNeedsInput, "%s", r.missingRecipe))
+		if r.recipeGap != noGap {
+			d.block(r.owner, r.typeErrorf(workspace.ErrNeedsInput, "%s", d.describeGap(r)))
 		}
 	}
 }
@@ -61,9 +61,9 @@ func (d *deployment) describeAll(display bool) value.Map {
 	for _, r := range d.resources {
 		switch {
 		case display && r.isShown():
-			all[r.Address] = d.describe(r, display).With(r.displayFields())
+			all[r.Address] = r.describe(display).With(d.displayFields(r))
 		case r.recipe != nil:
-			all[r.Address] = d.describe(r, display)
+			all[r.Address] = r.describe(display)
 		}
 	}
 
@@ -75,7 +75,7 @@ func (r *resource) isShown() bool {
 	return (r.class == managed || r.class == legacy) && !r.Resource.Existing
 }
 
-func (d *deployment) describe(r *resource, display bool) value.Map {
+func (r *resource) describe(display bool) value.Map {
 	null := value.Null{}
 	orNull := func(v value.Value) value.Value { return cmp.Or[value.Value](source.Flatten(v), null) }
 
@@ -90,16 +90,17 @@ func (d *deployment) describe(r *resource, display bool) value.Map {
 		fields["condition"] = r.Condition
 	}
 
-	if r.recipe == nil {
+	if r.call == nil {
 		return fields
 	}
 
-	c, present := d.newCall(r), showResult
+	c, present := r.call, showResult
 	if display {
 		present = c.showMasked
 	}
 
-	parameters, _ := c.resolve(present) // checkCall has reported the errors
+	// Validation saw the secrets and a sample of the name hash, which a result must not have.
+	parameters, _ := c.resolve(present)
 	if r.recipe.Kind == module.Terraform {
 		parameters = module.EvaluateTemplates(parameters)
 	}
@@ -114,7 +115,7 @@ func (d *deployment) describe(r *resource, display bool) value.Map {
 }
 
 // displayFields returns the keys that only [Options.Display] adds.
-func (r *resource) displayFields() value.Map {
+func (d *deployment) displayFields(r *resource) value.Map {
 	var (
 		properties value.Value = value.Null{}
 		notes      value.List
@@ -133,8 +134,8 @@ func (r *resource) displayFields() value.Map {
 	}
 
 	switch {
-	case r.missingRecipe != "":
-		note(r.missingRecipe)
+	case r.recipeGap != noGap:
+		note(d.describeGap(r))
 	case r.isManual():
 		note("The type is provisioned manually, so no recipe runs.")
 	case r.target.environment != nil && r.target.environment.IsSimulated():

@@ -19,8 +19,7 @@ type resource struct {
 
 	owner *workspace.Owner
 
-	class        class
-	intendedType string // set if the type is misspelled
+	class class
 
 	// manifest is nil if the workspace lacks the type. schema is also nil if the type lacks the API
 	// version.
@@ -33,9 +32,11 @@ type resource struct {
 	stored value.Value // caches [resource.storedProperties]
 
 	// These are set if the resource needs a recipe. See [deployment.findRecipe].
-	target        target
-	recipe        *workspace.Recipe
-	missingRecipe string // why the files have no recipe, if that is not an error
+	target    target
+	recipe    *workspace.Recipe
+	recipeGap recipeGap
+
+	call *call // set by [deployment.check] if there is a recipe
 }
 
 // evaluate returns the resource for an instance. In a cycle of references, it returns a resource
@@ -49,7 +50,7 @@ func (d *deployment) evaluate(instance *eval.Instance) *resource {
 	d.used.Add(r.owner)
 	d.byInstance[instance] = r
 
-	r.class, r.intendedType = classify(d.ws, r.typeName())
+	r.class = classify(d.ws, r.typeName())
 	if r.class == managed {
 		r.manifest = d.ws.Types.Find(r.typeName(), r.Range().File)
 		d.used.Add(d.ws.TypeOwners(r.manifest)...)

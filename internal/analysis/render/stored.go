@@ -10,6 +10,7 @@ import (
 	"maps"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/bicep/eval"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/module"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/resourcetype"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/schema"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
@@ -189,11 +190,30 @@ func (r *resource) storedProperty(name string, s *schema.Schema, before value.Va
 		return r.absent(name, "The module's output for %s is sensitive, so Radius stores it as a secret, "+
 			"and reading the property fails. %s", diag.Quote(name), secretAdvice)
 	case s.ReadOnly && r.recipe != nil:
-		return r.absent(name, "The recipe for %s never sets %s, so reading that property fails. "+
-			"Add the property to the outputs in %s.", r.typeName(), diag.Quote(name), r.recipe.Outputs().Key)
+		return r.absent(name, "The recipe for %s never sets %s, so reading that property fails. %s",
+			r.typeName(), diag.Quote(name), r.adviseOutput(name))
 	default:
 		return r.absent(name, "Neither %s nor a recipe sets %s, so reading that property fails. "+
 			"Set the property, or read it with .?%s.", diag.Quote(r.Address), diag.Quote(name), name)
+	}
+}
+
+// adviseOutput says how to make the recipe set a property. Adding "outputs" to a recipe without them
+// would make Radius ignore what the module returns now.
+func (r *resource) adviseOutput(name string) string {
+	if r.recipe.MapsOutputs() {
+		return fmt.Sprintf("Add %s to the outputs in %s.", diag.Quote(name), r.recipe.Outputs().Key)
+	}
+
+	switch _, hasResult := r.recipe.Module.Outputs[module.ResultOutput]; {
+	case hasResult && name == "secrets":
+		return "Add them to result.secrets in the module."
+	case hasResult:
+		return fmt.Sprintf("Add %s to result.values in the module.", diag.Quote(name))
+	case name == "secrets":
+		return "Add a sensitive output to the module."
+	default:
+		return fmt.Sprintf("Add the output %s to the module.", diag.Quote(name))
 	}
 }
 
@@ -224,8 +244,8 @@ func (r *resource) storedSecrets(s *schema.Schema, before value.Value) value.Val
 
 	kept := r.withoutSensitive("secrets", s, before)
 	if kept == nil && !mayHaveName {
-		return r.absent("secrets", "The recipe for %s returns no secrets, so reading them fails. "+
-			`Add "secrets" to the outputs in %s.`, r.typeName(), r.recipe.Outputs().Key)
+		return r.absent("secrets", "The recipe for %s returns no secrets, so reading them fails. %s",
+			r.typeName(), r.adviseOutput("secrets"))
 	}
 
 	added := value.Map{}
@@ -244,16 +264,9 @@ func (r *resource) storedSecrets(s *schema.Schema, before value.Value) value.Val
 	return with(cmp.Or[value.Value](kept, value.Map{}), added)
 }
 
-// An outputReason is the reason for deferring the property with this name, which a recipe sets.
-type outputReason string
-
-func (o outputReason) Error() string { return "recipe output " + string(o) }
-
-func (outputReason) Unwrap() error { return eval.ErrDeployTime }
-
 // output returns the deferred value of a property that the recipe may set.
 func (r *resource) output(name string, kind value.Kind) value.Value {
-	output := r.deferredAt("properties."+name, outputReason(name))
+	output := r.deferredAt("properties."+name, eval.ErrDeployTime)
 	output.Type = kind
 
 	return output

@@ -74,30 +74,16 @@ var applicationSchema = &schema.Schema{Kind: value.KindObject, Required: []strin
 
 // validateValue validates n, which is at the given path in the properties of the resource.
 func (r *resource) validateValue(s *schema.Schema, path *value.Path, n source.Node) diag.Diagnostics {
-	violations := s.Validate(n.Value, schema.NullIsValue)
-
-	// Radius ignores an undeclared property. It is an error only as a typo for one that is not set,
-	// and then it also accounts for that one being missing.
-	misspelled := map[string]bool{}
-
-	for i, v := range violations {
-		if !isAboutKey(v) || v.Suggestion == "" {
-			continue
-		}
-
-		if intended := v.Path.Parent.Child(v.Suggestion); n.At(intended).Exists() {
-			violations[i].Suggestion = ""
-		} else {
-			misspelled[intended.String()] = true
-		}
-	}
-
 	var diags diag.Diagnostics
 
-	for _, v := range violations {
-		isConsequence := v.Problem == schema.Missing && misspelled[v.Path.String()]
-		if isConsequence || v.Problem == schema.Overwritten {
+	for _, v := range s.Validate(n.Value, schema.NullIsValue) {
+		if v.Problem == schema.Overwritten {
 			continue
+		}
+
+		// A property that is set already is not the one that was meant.
+		if isAboutKey(v) && n.At(v.Path.Parent.Child(v.Suggestion)).Exists() {
+			v.Suggestion = ""
 		}
 
 		at := n.At(v.Path)
@@ -111,7 +97,7 @@ func (r *resource) validateValue(s *schema.Schema, path *value.Path, n source.No
 		d.Suggestion = v.Suggestion
 		d.Sensitive = isAboutKey(v) && s.At(v.Path.Parent.Child(v.Suggestion)).HasSensitive()
 
-		if !v.IsRejected() && v.Suggestion == "" {
+		if !v.IsRejected() {
 			d.Cause, d.Severity = ErrIgnoredProperty, diag.Warning
 		}
 
@@ -175,8 +161,15 @@ func (d *deployment) validateIDs(r *resource) diag.Diagnostics {
 
 	check := func(section *recipecontext.Section, id value.Value) {
 		if section.Rejects(id) || isNeverID(id) {
+			written := properties.Get(section.Name)
 			message := recipecontext.MalformedInput{Section: section}.Describe(section.Name)
-			diags = append(diags, r.errorAt(source.Node{Range: properties.Get(section.Name).Key}, "%s", message))
+
+			err := r.errorAt(source.Node{Range: written.Key}, "%s", message)
+			if written.Range.File != written.Key.File {
+				err.Advice = "The value comes from " + diag.Quote(written.Range.File) + "."
+			}
+
+			diags = append(diags, err)
 		}
 	}
 
@@ -222,22 +215,10 @@ func (d *deployment) sourceProblem(r *resource, id value.Value) string {
 	return ""
 }
 
-// addressOutputs lists the usual outputs that locate a service, and that users mistake for its ID.
-var addressOutputs = []outputReason{"connectionString", "endpoint", "host", "hostname", "secrets.name", "url"}
-
 // isNeverID reports whether v is a string that cannot be a resource ID.
 func isNeverID(v value.Value) bool {
-	if text, ok := value.TextOf(v); ok {
-		startsWithGap := len(text.Gaps) > 0 && text.Gaps[0].Start == 0
-		return !startsWithGap && !workspace.IsID(text.Source)
-	}
+	text, isString := value.TextOf(v)
+	startsWithGap := len(text.Gaps) > 0 && text.Gaps[0].Start == 0
 
-	deferred, ok := v.(*value.Deferred)
-	if !ok {
-		return false
-	}
-
-	output, _ := deferred.Reason.(outputReason) //nolint:errorlint // A value that is derived from it may be an ID.
-
-	return slices.Contains(addressOutputs, output)
+	return isString && !startsWithGap && !workspace.IsID(text.Source)
 }

@@ -128,7 +128,7 @@ func TestResourceValidation(t *testing.T) {
 		local       = "module m 'db.bicep' = { params: { environment: environment } }\n"
 	)
 
-	db, misspelled := cache("db", ""), declare("db", "cache", "if (blank != '')", "")
+	db := cache("db", "")
 	connect := func(id string) string { return "connections: { c: { source: " + id + " } }" }
 
 	for name, test := range map[string]struct{ application, want string }{
@@ -140,7 +140,7 @@ func TestResourceValidation(t *testing.T) {
 		"module may agree":      {local + cache("db", "size: text"), ""},
 		"module disagrees":      {local + db, invalid + "db"},
 		"module argument":       {"module m 'db.bicep' = { params: { environment: environment, n: '' } }", badArgument},
-		"typo":                  {cache("db", "lable: 'a'"), invalid + "lable"},
+		"typo":                  {cache("db", "lable: 'a'"), "ignored property at lable"},
 		"similar key is set":    {cache("db", "lable: 'a', label: 'b'"), "ignored property at lable"},
 		"read-only property":    {cache("db", "host: 'a'"), ""},
 		"blank parameter":       {cache("db", "size: blank"), invalid + "''"},
@@ -151,10 +151,8 @@ func TestResourceValidation(t *testing.T) {
 		"branch ruled out":      {cacheIf("flag", "db", "size: flag ? 'S' : 'X'"), ""},
 		"computed key":          {cache("db", "tags: { '${text}': 1, ...extra }"), invalid + "1"},
 		"disabled resource":     {cacheIf("false", "db", "size: 'X'"), ""},
-		"type behind a default": {misspelled, invalid + "'Acme.Data/cache@2026-01-01'"},
 		"ID behind a default":   {cacheIf("blank != ''", "db", "application: 'a'"), invalid + "application"},
 		"empty application":     {cache("db", "application: ''"), ""},
-		"source is a host":      {db + cache("web", connect("db.host")), invalid + "source"},
 		"source is a URL":       {cache("web", connect("'http://${text}'")), invalid + "source"},
 		"source may be an ID":   {cache("web", connect("'${text}/db'")), ""},
 		"source is an output":   {db + cache("web", connect("db.label")), ""},
@@ -176,7 +174,7 @@ func TestRegistryModuleMayHideResources(t *testing.T) {
 		"{ a: '/planes/radius/local/resourceGroups/g/providers/Radius.Core/applications/a' }": true,
 		"{ env: 'prod' }": false, "{ a: text }": false, "{ a: '${text}-a', b: 1 }": false,
 	} {
-		ws := loadApplication(t, "module m 'br:a.io/m:1' = { params: "+params+" }", "", "")
+		ws := loadApplication(t, "extension radius\nmodule m 'br:a.io/m:1' = { params: "+params+" }", "", "")
 		if problems := render.Check(ws).Problems; (len(problems) > 0) != want {
 			t.Errorf("%s: problems = %v, want any: %t", params, problems, want)
 		}

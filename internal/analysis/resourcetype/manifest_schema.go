@@ -76,7 +76,7 @@ func (p *manifestParser) parseSchema(key string, definition source.Node, path *v
 		}
 	}
 
-	fields, unknown := p.fields(withoutExtensions(mapping), keywords, ignoredKeywords)
+	fields, unknown := p.fields(p.withoutExtensions(mapping), keywords, ignoredKeywords)
 	for _, keyword := range unknown {
 		p.errorf(mapping.Get(keyword).Key, "A schema has no keyword %s. Radius rejects the type.", diag.Quote(keyword)).
 			Suggest(keyword, ignoredKeywords).
@@ -104,16 +104,19 @@ func (p *manifestParser) parseSchema(key string, definition source.Node, path *v
 	return s
 }
 
-// withoutExtensions returns a schema without the "x-" keys that Radius ignores, so that x-nullable
-// is not taken for a misspelling. It keeps those that resemble an extension of Radius.
-func withoutExtensions(mapping source.Node) source.Node {
+// withoutExtensions returns a schema without the "x-" keys that Radius ignores. It warns about one
+// that resembles an extension of Radius.
+func (p *manifestParser) withoutExtensions(mapping source.Node) source.Node {
 	const prefix = "x-"
 
 	kept := source.NewObject()
 
 	for key, element := range mapping.Fields() {
-		if !strings.HasPrefix(key, prefix) || strings.HasPrefix(diag.Closest(key, keywords), prefix) {
+		if !strings.HasPrefix(key, prefix) || slices.Contains(keywords, key) {
 			kept.Fields[key] = element
+		} else if similar := diag.Closest(key, keywords); strings.HasPrefix(similar, prefix) {
+			d := p.errorf(element.Key, "Radius ignores %s.", diag.Quote(key))
+			d.Severity, d.Cause, d.Suggestion = diag.Warning, ErrIgnoredExtension, similar
 		}
 	}
 

@@ -21,6 +21,10 @@ var (
 	// Radius accepts that, so the diagnostic is a warning.
 	ErrUndeclaredRequired = errors.New("required property is not declared")
 
+	// ErrIgnoredExtension means that a key looks like a misspelling of x-radius-sensitive. Radius
+	// accepts any key that starts with "x-", so the diagnostic is a warning.
+	ErrIgnoredExtension = errors.New("ignored extension")
+
 	// ErrDuplicate means that a type has different definitions, and none is the nearest.
 	ErrDuplicate = errors.New("duplicate resource type")
 )

@@ -5,6 +5,7 @@ package source
 
 import (
 	"path"
+	"slices"
 	"strings"
 )
 
@@ -12,7 +13,8 @@ import (
 const stepUp = 1 << 15
 
 // Distance measures how far the file named to is from the file named from. It is 0 within one
-// directory, and is meant only to be compared with other distances from the same file.
+// directory, and is meant only to be compared with other distances from the same file. Both names
+// must be the shortest paths from one directory.
 //
 // Everything below a directory is nearer than anything outside it, so that a project prefers its
 // own files to those of its neighbors. Below a directory, a shallower file is nearer.
@@ -23,16 +25,14 @@ func Distance(from, to string) int {
 		up, down = up[1:], down[1:]
 	}
 
-	distance := len(up)*stepUp + len(down)
+	// A step out of the working directory on the way to from is a step down on the way back.
+	back, out := countParents(up), countParents(down)
 
-	for _, directory := range down {
-		leavesTree := directory == ".." || directory == "" // "" starts an absolute path
-		if leavesTree {
-			distance += stepUp
-		}
-	}
+	return (len(up)-back+out)*stepUp + len(down) - out + back
+}
 
-	return distance
+func countParents(elements []string) int {
+	return len(slices.DeleteFunc(slices.Clone(elements), func(element string) bool { return element != ".." }))
 }
 
 // Nearest returns the candidates whose files have the least [Distance] from the file named from, in

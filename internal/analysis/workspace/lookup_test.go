@@ -115,12 +115,12 @@ func TestLoadedYAML(t *testing.T) {
 		"a: [1, b]": true, "a: 1.5": false, "a: 0755": false, "a: 1\n---\na: 2": false,
 	} {
 		ws := loadFiles(t, files{
-			"a.bicep":       packWith("parameters: { a: loadYamlContent('../data/v.yaml') }"),
+			"x/y/a.bicep":   packWith("parameters: { a: loadYamlContent('../data/v.yaml') }"),
 			"x/data/v.yaml": contents, "other/v.yaml": "",
 		}, workspace.Options{})
 
 		expect(t, contents, value.IsWhollyKnown(ws.Packs[0].Recipes[0].Parameters.Value), want)
-		expect(t, "used files", ws.UsedFiles(), map[string]bool{"a.bicep": true, "x/data/v.yaml": true})
+		expect(t, "used files", ws.UsedFiles(), map[string]bool{"x/y/a.bicep": true, "x/data/v.yaml": true})
 	}
 }
 
@@ -155,4 +155,12 @@ func TestEnvironmentSelectors(t *testing.T) {
 		got := []bool{len(selected) == 1, err == nil, ws.Environments[0].IsSelectedBy(selector)}
 		expect(t, selector, got, []bool{want, want, want})
 	}
+}
+
+func TestImportIsFoundOnlyByItsPath(t *testing.T) {
+	ws := loadFiles(t, files{
+		"prod/a.bicep": packWith("parameters: { a: loadJsonContent('v.json') }"), "dev/v.json": "1", "v.json": "2",
+	}, workspace.Options{})
+
+	expect(t, "is deferred", value.IsDeferred(ws.Packs[0].Recipes[0].Parameters.Get("a").Value), true)
 }

@@ -39,7 +39,7 @@ func TestEffectOfOutputs(t *testing.T) {
 		{"null", plain + result + "{ secrets: { host: 'h' } }", workspace.Leaves, true},
 	} {
 		m, _ := module.Parse(fixture.Files(files{"main.bicep": test.module}))
-		options := workspace.Options{Modules: map[string]*module.Module{"a.io/m": m}}
+		options := workspace.Options{FindModule: func(module.Language, string) *module.Module { return m }}
 		ws := loadFiles(t, files{"a.bicep": "param open object\n" + packWith("outputs: "+test.outputs)}, options)
 
 		r := ws.Packs[0].Recipes[0]
@@ -64,18 +64,23 @@ func TestRadiusSetsTheReferenceOfAnImage(t *testing.T) {
 func TestModuleOfRecipe(t *testing.T) {
 	type modules = map[string]*module.Module
 
-	passed, found := &module.Module{Inputs: map[string]*module.Input{"context": {}}}, &module.Module{}
+	passed := &module.Module{Language: module.Bicep, Inputs: map[string]*module.Input{"context": {}}}
+	found := &module.Module{}
+
+	pack := packWith("kind: 'bicep'")
 
 	for _, test := range []struct {
 		modules modules
 		want    *module.Module
 		problem outcome
 	}{
-		{modules{"a.io/m": {}, "a.io/m:1": passed}, passed, outcome{}},
+		{modules{"a.io/m": {}, "a.io/m:1": passed}, passed, blocks(workspace.ErrOption)},
+		{modules{"a.io/m": {Language: module.Terraform}}, nil, blocks(workspace.ErrOption)},
+		{modules{"a.io/m": passed}, passed, outcome{}},
 		{modules{"a.io/m:2": passed}, found, blocks(workspace.ErrOption)},
 		{modules{"optional": passed}, found, reports(workspace.ErrOption)},
 	} {
-		ws := loadFiles(t, files{"a.bicep": packWith("")}, workspace.Options{
+		ws := loadFiles(t, files{"a.bicep": pack}, workspace.Options{
 			Modules: test.modules, OptionalModules: []string{"optional"},
 			FindModule: func(module.Language, string) *module.Module { return found },
 		})

@@ -117,13 +117,13 @@ func TestEntrypointsConcernRadius(t *testing.T) {
 		"platform": {environmentWith("")},
 		"application": {
 			of("A.B/c"), of("Radius.Data/d"), of("Applications.Core/d"),
-			extension + of("X.Y/z"), parameter + of("X.Y/z"),
-			extension + remote, parameter + remote, environmentWith("") + remote, environmentWith("") + of("X.Y/z"),
+			extension + of("X.Y/z"), "extension acme\n" + of("X.Y/z"),
+			extension + remote, environmentWith("") + remote, environmentWith("") + of("X.Y/z"),
 			"var = // Radius", "var = 'A.B/c'", "module self 'b.bicep' = {}\n" + of("A.B/c"),
 		},
 		"": {
 			of("X.Y/z"), extension, parameter, remote, "param environment string = 'a'\n" + remote, "var = 'X.Y/z'",
-			parameter + remote + of("Microsoft.Web/sites"),
+			parameter + remote, parameter + of("X.Y/z"), parameter + remote + of("Microsoft.Web/sites"),
 			extension + of("apps/Deployment"), extension + of("Dell.Storage/d"),
 		},
 	} {

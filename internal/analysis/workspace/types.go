@@ -19,7 +19,7 @@ func (l *loader) loadManifests(files, fallbacks []*source.File) {
 	isName := map[diag.Range]bool{}
 
 	for i, manifest := range manifests {
-		whole := NewOwner()
+		whole := NewOwner(nil)
 		l.typeOwners[typeKey{file: files[i].Name}] = whole
 
 		for _, t := range manifest.Types {

@@ -4,7 +4,10 @@
 package eval_test
 
 import (
+	"errors"
 	"testing"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/bicep/eval"
 )
 
 var operatorTests = []exprTest{
@@ -50,3 +53,14 @@ var operatorTests = []exprTest{
 }
 
 func TestOperators(t *testing.T) { runExprTests(t, operatorTests) }
+
+func TestErrorInEitherOperandIsReported(t *testing.T) {
+	const head = "param base int\nvar sizes = { small: 1 }\nvar extra = { count: sizes.smal }\nvar result = "
+
+	for _, code := range []string{"base + extra.count", "extra.count + base"} {
+		d := eval.Diagnostic(evalResult(t, parse(t, head+code), eval.Config{}).Value)
+		if d == nil || !errors.Is(d, eval.ErrNoElement) {
+			t.Errorf("%s: diagnostic = %v, want a missing element", code, d)
+		}
+	}
+}

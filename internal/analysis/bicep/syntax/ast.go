@@ -33,6 +33,9 @@ type File struct {
 	Using, Extends Constant
 	UsingNone      bool
 
+	// HasExtension reports whether the file has an extension statement.
+	HasExtension bool
+
 	// Disabled maps a line number to the codes that #disable-next-line directives disable for it. A
 	// directive applies to the next line that has code on it.
 	Disabled map[int][]string

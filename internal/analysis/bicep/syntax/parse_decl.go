@@ -308,6 +308,8 @@ func (p *parser) parseExtension() []Decl {
 		p.file.Using, p.file.UsingNone = path, name == "none"
 	case keyword.is("extends"):
 		p.file.Extends = path
+	default:
+		p.file.HasExtension = true
 	}
 
 	if p.at("with") {
