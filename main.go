@@ -19,6 +19,9 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/provider"
 )
 
+// address is the source address of the provider.
+const address = "registry.terraform.io/paramresolver/paramresolver"
+
 // version is stamped in by the release build.
 var version = "dev"
 
@@ -78,7 +81,7 @@ func serve(debugging bool) error {
 		options = append(options, tf6server.WithGoPluginLogger(hclog.NewNullLogger()))
 	}
 
-	return tf6server.Serve("registry.terraform.io/paramresolver/paramresolver", provider.NewServer(version), options...)
+	return tf6server.Serve(address, provider.NewServer(version), options...)
 }
 
 // loggingEnabled reports whether an environment variable enables provider logs.
