@@ -205,7 +205,7 @@ func TestGuidePreviewAnApplication(t *testing.T) {
 
 	checkContains(t, w.mustRun(t, withTypes), "Not checked: the recipe for", "days: 10")
 	checkContains(t, w.mustRun(t, withPlatform), "1 recipe, 2 environments and 1 resource: 0 errors")
-	checkContains(t, w.mustRun(t, withOfficialPack), "0 errors")
+	checkContains(t, w.mustRun(t, withOfficialPack), "1 recipe, 1 environment and 1 resource: 0 errors")
 	w.mustFail(t, compare, "- days: 1 + days: 10") // diff fails if there is a difference
 
 	// The official pack applies, although the parameter file names another environment.
@@ -228,9 +228,12 @@ git clone -q https://github.com/acme/platform .platform`)
 	// The first two blocks install the command and summarize its usage.
 	commands := blocksOf(t, "commands", "shell", 5)
 
-	checkContains(t, w.mustRun(t, commands[2]), "0 errors")
+	checkContains(t, w.mustRun(t, commands[2]), "1 resource: 0 errors")
 	checkContains(t, w.mustRun(t, commands[3]), "pack: shop")
-	checkContains(t, w.mustRun(t, "mv .platform platform\n"+commands[4]), "0 errors")
+
+	if output := w.mustRun(t, "mv .platform platform\n"+commands[4]); strings.Contains(output, "Not checked") {
+		t.Errorf("%s leaves something out:\n%s", commands[4], output)
+	}
 }
 
 func TestGuideRadiusRecipe(t *testing.T) {

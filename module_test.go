@@ -73,6 +73,29 @@ func TestModuleHidesSensitiveVariables(t *testing.T) {
 	}
 }
 
+func TestModuleHidesSensitiveCollections(t *testing.T) {
+	r := newRunner(t)
+
+	for name, arguments := range map[string]string{
+		"parameters": `
+  services   = { web = { size = "S" } }
+  parameters = merge({ name = "web" }, sensitive({ region = "` + secret + `" }))`,
+		"service": `
+  services   = { web = sensitive({ size = "` + secret + `" }) }
+  parameters = { name = "web", size = "{{context.resource.properties.size}}" }`,
+	} {
+		t.Run(name, func(t *testing.T) {
+			output := r.callServices(t, r.prepare(t, "examples/drive-a-module"), "apply", 1, arguments+`
+  database_host     = "orders.example.com"
+  database_password = "a"`)
+
+			if strings.Contains(output, secret) {
+				t.Errorf("the output has the secret:\n%s", output)
+			}
+		})
+	}
+}
+
 func TestModuleSurvivesRotatedPassword(t *testing.T) {
 	const arguments = `
   services          = { web = { size = "S" }, worker = { size = "S" } }

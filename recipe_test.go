@@ -62,20 +62,30 @@ var packParameter = regexp.MustCompile(`(?m)^ {10}(\w+): '(.*)'$`)
 func (r runner) runRecipe(t *testing.T, dir, command string, context object) (string, error) {
 	t.Helper()
 
-	call := object{"source": "./modules/service", "context": context}
+	call := object{"source": "./modules/service"}
 	for _, match := range packParameter.FindAllStringSubmatch(readFile(t, filepath.Join(dir, "pack.bicep")), -1) {
 		call[match[1]] = match[2]
 	}
 
-	config, err := json.Marshal(object{
-		"module": object{"default": call},
-		"output": object{"result": object{"value": "${module.default.result}"}},
-	})
-	if err != nil {
-		t.Fatal(err)
+	write := func() {
+		config, err := json.Marshal(object{
+			"module": object{"default": call},
+			"output": object{"result": object{"value": "${module.default.result}"}},
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		writeFile(t, filepath.Join(dir, "main.tf.json"), string(config))
 	}
 
-	writeFile(t, filepath.Join(dir, "main.tf.json"), string(config))
+	// Radius downloads the module to learn whether it declares the context.
+	write()
+	r.mustRun(t, dir, "get")
+
+	call["context"] = context
+
+	write()
 	r.mustRun(t, dir, "init")
 
 	output, err := r.run(t, dir, command)
@@ -140,6 +150,7 @@ func TestRecipeMistakesFailTheDelete(t *testing.T) {
 		"strict_paths": {
 			file: "modules/service/main.tf", correct: "strict               =", mistaken: "strict_paths =",
 			failure: `has no key "connections", which strict_paths requires`,
+			finding: "0 errors, 0 warnings", // check does not read the module's data source
 		},
 	}
 

@@ -40,7 +40,7 @@ type installedModule struct {
 
 // openModuleCache opens the given directories, each of which is Bicep's cache or one in which
 // terraform get has run. note receives the reasons why a directory or a module in it is not used.
-// Those are no errors, so that one command line serves before a download and for any kind of pack.
+// These are not errors, so that one command works for any pack, and before the first download.
 func openModuleCache(directories []string, note func(string)) *moduleCache {
 	c := &moduleCache{roots: slices.Clone(directories), note: note, byLocation: map[string]*module.Module{}}
 

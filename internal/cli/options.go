@@ -27,6 +27,8 @@ type options struct {
 	environments []string
 	caches       []string
 
+	preferNamed bool // [workspace.Options.PreferNamed]
+
 	// These are validated after parsing, because package flag would print an invalid value.
 	parameterArgs, moduleArgs []string
 }
@@ -130,6 +132,7 @@ func (o *options) load(stderr io.Writer) (*workspace.Workspace, *reader, error) 
 		OptionalModules: optional,
 		FindModule:      openModuleCache(o.caches, r.note).find,
 		Named:           r.named,
+		PreferNamed:     o.preferNamed,
 		Types:           types,
 		Open:            r.open,
 	})
@@ -171,7 +174,7 @@ func (o *options) readModules() (modules map[string]*module.Module, configured [
 		}
 
 		address, location := arg[:separator], arg[separator+1:]
-		if other, isRepeated := locations[address]; isRepeated && other != location {
+		if other, isRepeated := locations[address]; isRepeated && !isSameFile(other, location) {
 			return nil, nil, diag.Newf("The option -module has two paths for %s. Pass only one.", diag.Quote(address))
 		}
 

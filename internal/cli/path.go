@@ -102,8 +102,8 @@ func realPath(name string) (string, error) {
 // relativePath returns the path from a directory to a file with forward slashes, or name itself if
 // there is none. Either may be relative to the working directory.
 func relativePath(directory, name string) string {
-	base, baseErr := filepath.Abs(directory)
-	target, targetErr := filepath.Abs(name)
+	base, baseErr := absolutePath(directory)
+	target, targetErr := absolutePath(name)
 
 	relative, err := filepath.Rel(base, target)
 	if errors.Join(baseErr, targetErr, err) != nil {
@@ -111,6 +111,18 @@ func relativePath(directory, name string) string {
 	}
 
 	return filepath.ToSlash(relative)
+}
+
+// absolutePath is like [filepath.Abs], but resolves the links in the working directory, to which a
+// leading ".." would otherwise not apply.
+func absolutePath(name string) (string, error) {
+	if filepath.IsAbs(name) {
+		return name, nil
+	}
+
+	working, err := realPath(".")
+
+	return filepath.Join(working, name), err
 }
 
 // isHidden reports whether an element of a path is hidden. Radius's own tools keep applications in

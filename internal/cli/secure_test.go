@@ -25,6 +25,11 @@ type account = { user: string, password: token }
 type accounts = { *: account }
 @export()
 type node = { next: node?, password: token? }
+@export()
+type tree = { root: branch? }
+type branch = { link: link?, password: token }
+@export()
+type link = { tree: tree? }
 `
 
 // A secureParameter declares the parameter p. Its value has %s in place of the secret, and read
@@ -44,6 +49,8 @@ var secureParameters = []secureParameter{
 	{"param p account", "{ user: 'a', password: %s }", "p.password"},
 	{"param p accounts", "{ a: { user: 'a', password: %s } }", "p.a"},
 	{"param p node", "{ next: { password: %s } }", "p.next"},
+	{"param first tree = {}\nparam p link", "{ tree: { root: { password: %s } } }", "p.tree"},
+	{"param p resourceInput<'A.B/c@1'>.properties.password", "%s", "p"},
 	{"param p { a: token, b: int }", "{ a: %s, b: 1 }", "p.a"},
 	{"param p login | account", "{ user: 'a', password: %s }", "p.password"},
 	{"param p remote", "%s", "p"},
@@ -60,14 +67,14 @@ func drawSecureFiles(t *rapid.T) map[string]string {
 
 	const (
 		host    = "import { host } from 'lib/host.bicep'\n"
-		imports = host + "import { login, account, accounts, node } from 'lib/types.bicep'\n" +
+		imports = host + "import { login, account, accounts, node, tree, link } from 'lib/types.bicep'\n" +
 			"import * as types from 'lib/types.bicep'\nimport { token } from 'lib/token.bicep'\n" +
 			"import { remote } from 'br:example.com/types:1'\nparam environment string\n"
 	)
 
 	resource := func(note string) string {
-		return "\nresource db 'Acme.Data/caches@2026-01-01' = " +
-			"{ name: 'db', properties: { environment: environment, note: " + note + " } }\n"
+		return "\nparam label string = 'VISIBLE'\nresource db 'Acme.Data/caches@2026-01-01' = " +
+			"{ name: 'db', properties: { environment: environment, label: label, note: " + note + " } }\n"
 	}
 
 	files := map[string]string{
@@ -133,6 +140,10 @@ func TestSecureValueIsNeverPrinted(t *testing.T) {
 			status := cli.Run("", append(strings.Fields(command), dir), &output, &output)
 			if status != 0 || strings.Contains(output.String(), "SECRET") {
 				t.Fatalf("%s exits with %d or prints the secret in %q:\n%s", command, status, files, &output)
+			}
+
+			if command == "render" && !strings.Contains(output.String(), "VISIBLE") {
+				t.Fatalf("render hides a plain parameter in %q:\n%s", files, &output)
 			}
 		}
 	})

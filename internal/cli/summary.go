@@ -55,7 +55,7 @@ func (c count) String() string {
 var omissionTexts = map[render.OmissionKind]struct{ one, several, advice string }{
 	render.NoManifest: {
 		"the properties of", "the properties of",
-		"None of the manifests has such a type. Correct the name, or pass its manifest with -types.",
+		"No manifest defines the type. Correct the name, or pass its manifest with -types.",
 	},
 	render.NoRecipe: {
 		"the recipe for", "the recipes for",

@@ -79,25 +79,25 @@ func checkComparedCollections(pass *Pass, e *expression) {
 	}
 }
 
-// An equalityChecker knows which types have a recipe with which expression.
-type equalityChecker map[expressionUse]bool
+// expressionUses records which types have a recipe with which expression.
+type expressionUses map[expressionUse]bool
 
 type expressionUse struct{ source, lowerCaseType string }
 
 func checkNeverEqual(pass *Pass) {
-	c := equalityChecker{}
+	uses := expressionUses{}
 	for _, e := range pass.expressions {
-		c[expressionUse{e.Source, strings.ToLower(e.recipe.Type)}] = true
+		uses[expressionUse{e.Source, strings.ToLower(e.recipe.Type)}] = true
 	}
 
 	for _, e := range pass.expressions {
 		for _, s := range e.comparisonSides() {
-			c.check(pass, e, s)
+			uses.check(pass, e, s)
 		}
 	}
 }
 
-func (c equalityChecker) check(pass *Pass, e *expression, s side) {
+func (uses expressionUses) check(pass *Pass, e *expression, s side) {
 	path, isPath := s.operand.(*paramresolver.Path)
 	literal, declared := paramresolver.LiteralValue(s.other), e.schemaOf(s.operand)
 
@@ -105,7 +105,7 @@ func (c equalityChecker) check(pass *Pass, e *expression, s side) {
 		return
 	}
 
-	reason, suggestion := c.whyNotField(e, path, value.Format(literal)), ""
+	reason, suggestion := uses.whyNotField(e, path, value.Format(literal)), ""
 	if reason == "" {
 		reason, suggestion = whyNotInSchema(declared, literal)
 	}
@@ -117,12 +117,12 @@ func (c equalityChecker) check(pass *Pass, e *expression, s side) {
 }
 
 // whyNotField says why the files rule out that a path equals text, or returns "".
-func (c equalityChecker) whyNotField(e *expression, path *paramresolver.Path, text string) string {
+func (uses expressionUses) whyNotField(e *expression, path *paramresolver.Path, text string) string {
 	// Radius accepts an empty application.
 	holdsID := path.Property == "environment" || path.Property == "application" && text != ""
 
 	switch {
-	case path.Text == "context.resource.type" && !c[expressionUse{e.Source, strings.ToLower(text)}]:
+	case path.Text == "context.resource.type" && !uses[expressionUse{e.Source, strings.ToLower(text)}]:
 		return fmt.Sprintf("this recipe is for %s.", diag.Quote(e.recipe.Type))
 	case holdsID && !strings.HasPrefix(text, "/"):
 		return fmt.Sprintf("it is an ID. For the name, read context.%s.name.", path.Property)

@@ -135,7 +135,7 @@ func checkEnvironmentName(pass *Pass, e *expression) {
 }
 
 func checkKeys(pass *Pass, r *recipe) {
-	if !r.IsResolved() {
+	if !r.HasResolver() {
 		return
 	}
 

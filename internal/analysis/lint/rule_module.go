@@ -133,14 +133,27 @@ func reportViolations(pass *Pass, r *recipe, isRelevant func(schema.Violation) b
 	}
 }
 
-// mayBeOverridden reports whether an environment replaces a parameter of a recipe that is checked
-// without one. The value in the pack may then be a placeholder.
+// mayBeOverridden reports whether a recipe is checked without an environment, although one that may
+// use it replaces the parameter. The value in the pack may then be a placeholder.
 func (m *model) mayBeOverridden(r *recipe, name string) bool {
-	replaces := func(override source.Node) bool { return override.Get(name).Exists() }
-	return !r.Environment.IsDeclared() && slices.ContainsFunc(m.ws.Overrides(r.ResourceType), replaces)
+	if r.Environment.IsDeclared() {
+		return false
+	}
+
+	return slices.ContainsFunc(m.ws.Environments, func(e *workspace.Environment) bool {
+		if !e.RecipeParameters().Get(r.ResourceType).Get(name).Exists() {
+			return false
+		}
+
+		// The environment may list the same pack, as another parameter file deploys it.
+		listed := e.Recipe(r.Type, e.Packs...)
+
+		return listed == nil || listed.Definition.Key == r.Definition.Key
+	})
 }
 
-// mayQuote reports whether a part of a resolved parameter is a scalar that cannot be a secret.
+// mayQuote reports whether a part of a resolved parameter is a scalar that nothing marks as sensitive.
+// Unless the workspace hides secure parameters, any value may come from one.
 func (m *model) mayQuote(r *recipe, name string, n source.Node) bool {
 	readsSecret := func(e *expression) bool {
 		return slices.ContainsFunc(e.properties, r.isSensitive)
@@ -242,8 +255,8 @@ func checkRequiredInputs(pass *Pass, r *recipe) {
 
 	if missing := r.Module.MissingInputs(names); len(missing) > 0 {
 		pass.reportf(r.atType(), "The module requires %s, which neither the pack nor the environment sets, "+
-			"so the deployment fails unless the developer sets every such input in recipe.parameters.",
-			diag.QuotedList(missing, "and"))
+			"so the deployment fails unless the developer does. "+
+			"Set every required input in the recipe's parameters.", diag.QuotedList(missing, "and"))
 	}
 }
 

@@ -31,7 +31,7 @@ func init() {
 			Doc: "No manifest defines the type of a recipe or a resource, so its properties are not checked. " +
 				"The rule also reports a type or an API version of `Radius.Core` that this provider does not know.",
 			Run:    checkTypesKnown,
-			Causes: []error{workspace.ErrUnknownVersion},
+			Causes: []error{workspace.ErrUnknownCoreType},
 		},
 		&Rule{
 			ID:       "wrapped-recipe",
@@ -126,7 +126,7 @@ func manifestAdvice(resourceType string, known []string) string {
 
 func checkWrapped(pass *Pass, r *recipe) {
 	templates := r.withExpressions()
-	if r.IsResolved() || len(templates) == 0 {
+	if r.HasResolver() || len(templates) == 0 {
 		return
 	}
 

@@ -79,7 +79,7 @@ type presenter func(e paramresolver.Expression, result value.Value) value.Value
 // deployment may replace its parameter.
 func (c call) resolve(present presenter) (value.Value, diag.Diagnostics) {
 	parameters := source.Flatten(c.written.Value)
-	if !c.recipe.IsResolved() {
+	if !c.recipe.HasResolver() {
 		return parameters, nil
 	}
 

@@ -6,6 +6,8 @@ package render
 import (
 	"slices"
 
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/bicep/eval"
+
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/recipecontext"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
@@ -87,7 +89,7 @@ func (d *deployment) connectionTarget(id value.Value) value.Value {
 		return value.Derive(value.KindObject, id)
 	}
 
-	var properties value.Value = &value.Deferred{Reason: errExisting}
+	var properties value.Value = &value.Deferred{Reason: eval.ErrExisting}
 	if target := d.resourceWithID(id); target != nil && target.IsCertain() {
 		properties = target.connectedProperties()
 	}

@@ -6,6 +6,7 @@ package render
 import (
 	"cmp"
 	"errors"
+	"slices"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/bicep/eval"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/module"
@@ -20,38 +21,49 @@ import (
 // requireRecipes reports each resource whose recipe is not in the files.
 func (d *deployment) requireRecipes() {
 	for _, r := range d.resources {
-		if r.recipeGap != noGap {
-			d.block(r.owner, r.typeErrorf(workspace.ErrNeedsInput, "%s", d.describeGap(r)))
+		if r.absence != notAbsent {
+			d.block(r.owner, r.typeErrorf(workspace.ErrNeedsInput, "%s", d.describeAbsence(r)))
 		}
 	}
 }
 
-// noteUnevaluatedProperties reports the properties that are shown as code. A change to a variable
-// in that code, or to an existing resource that it reads, does not change the result.
-func (d *deployment) noteUnevaluatedProperties() {
+// noteHiddenChanges reports the values that can change although the result does not: the properties
+// that are shown as code, and whatever reads an existing resource.
+func (d *deployment) noteHiddenChanges() {
 	for _, r := range d.resources {
-		if !r.isShown() || r.schema == nil {
+		if !r.isShown() {
 			continue
 		}
 
-		for path, n := range r.Body().Get("properties").Walk() {
-			if isOpaque(n.Value) && !r.schema.At(path).IsSensitive() {
+		note := func(n source.Node, reasons ...error) {
+			if isDeferredFor(n.Value, reasons) {
 				d.report(r.owner, diag.Errorf(workspace.ErrCaveat, n.Key,
 					"This value is not evaluated, so a change to it may not show. %s", explain(n.Value)))
+			}
+		}
+
+		note(r.Body().Get("name"), eval.ErrExisting)
+		note(source.Node{Value: r.Condition, Key: r.Range()}, eval.ErrExisting)
+
+		for path, n := range r.Body().Get("properties").Walk() {
+			if r.schema == nil || r.schema.At(path).IsSensitive() { // hidden, as the user expects
+				note(n, eval.ErrExisting)
+			} else {
+				note(n, eval.ErrExisting, eval.ErrOpaque, eval.ErrSkipped)
+			}
+		}
+
+		if r.recipe != nil {
+			for _, n := range r.recipe.Parameters.Walk() {
+				note(n, eval.ErrExisting)
 			}
 		}
 	}
 }
 
-// isOpaque reports whether v is deferred, and can change although its placeholder does not.
-func isOpaque(v value.Value) bool {
+func isDeferredFor(v value.Value, reasons []error) bool {
 	deferred, ok := v.(*value.Deferred)
-	if !ok {
-		return false
-	}
-
-	return errors.Is(deferred.Reason, eval.ErrOpaque) || errors.Is(deferred.Reason, eval.ErrSkipped) ||
-		errors.Is(deferred.Reason, errExisting)
+	return ok && slices.ContainsFunc(reasons, func(reason error) bool { return errors.Is(deferred.Reason, reason) })
 }
 
 // describeAll returns the elements of [Result.Calls]. display is [Options.Display].
@@ -99,7 +111,7 @@ func (r *resource) describe(display bool) value.Map {
 		present = c.showMasked
 	}
 
-	// Validation saw the secrets and a sample of the name hash, which a result must not have.
+	// Resolve again: checkCall used the secrets and a sample name hash, which a result must not have.
 	parameters, _ := c.resolve(present)
 	if r.recipe.Kind == module.Terraform {
 		parameters = module.EvaluateTemplates(parameters)
@@ -134,8 +146,8 @@ func (d *deployment) displayFields(r *resource) value.Map {
 	}
 
 	switch {
-	case r.recipeGap != noGap:
-		note(d.describeGap(r))
+	case r.absence != notAbsent:
+		note(d.describeAbsence(r))
 	case r.isManual():
 		note("The type is provisioned manually, so no recipe runs.")
 	case r.target.environment != nil && r.target.environment.IsSimulated():

@@ -58,7 +58,7 @@ func TestDisplayShowsEveryChangeAndNoSecret(t *testing.T) {
 			"app.bicep": "param environment string\nparam text string\nparam flag bool\nparam more object\n" +
 				"resource cache 'Acme.Data/caches@2026-01-01' = " + pick("condition", "", "if (flag) ") +
 				"{ name: 'carts', properties: { environment: environment, image: 'PLAIN', undeclared: ['PLAIN'], " +
-				"password: " + secret() + ", login: " + login() + ", users: [" + login() + "], " +
+				"pasword: 'SECRET', password: " + secret() + ", login: " + login() + ", users: [" + login() + "], " +
 				"byName: { a: " + login() + " }" + pick("rest", "", ", ...more") + " } }",
 		}
 

@@ -31,8 +31,6 @@ const (
 	errNoManifest     explanation = "The value depends on the schema of a resource type. Pass the manifest of the type."
 	errSensitive      explanation = "The value contains a sensitive property, so it is not shown."
 	errMayBeSensitive explanation = "The value may be sensitive. Pass the manifest of the type."
-	errExisting       explanation = "The value is unknown until deployment, " +
-		"because it depends on a resource that these files do not deploy."
 )
 
 // explain returns the sentences that say why a value is not wholly known, and what to pass to
@@ -74,6 +72,8 @@ func sentenceFor(reason error) string {
 	}
 
 	switch {
+	case errors.Is(reason, eval.ErrExisting):
+		return "The value is unknown until deployment, because it depends on a resource that these files do not deploy."
 	case errors.Is(reason, eval.ErrDeployTime):
 		return "The value depends on the result of a deployment."
 	case errors.Is(reason, module.ErrTemplate):

@@ -77,10 +77,13 @@ func (r *resource) mask(path *value.Path, v value.Value) value.Value {
 	case n.IsObject():
 		elements := value.MapOf(v)
 		for key, element := range elements {
-			if _, isDeclared := s.Element(key); isDeclared || value.IsWhollyKnown(element) {
+			switch _, isDeclared := s.Element(key); {
+			case isDeclared:
 				elements[key] = r.mask(path.Child(key), element)
-			} else {
-				elements[key] = placeholder(path, errSensitive) // a spread, which may set any property
+			case !value.IsWhollyKnown(element): // a spread, which may set any property
+				elements[key] = placeholder(path, errSensitive)
+			case s.Properties[diag.Closest(key, s.Names())].HasSensitive(): // perhaps a misspelling
+				elements[key] = placeholder(path.Child(key), errSensitive)
 			}
 		}
 

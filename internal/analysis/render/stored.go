@@ -32,14 +32,9 @@ import (
 
 // reference returns the value of the resource's symbol.
 func (r *resource) reference() value.Value {
-	var reason error = eval.ErrDeployTime
-	if r.Resource.Existing {
-		reason = errExisting
-	}
-
-	anything := &value.Deferred{Source: "${" + r.Address + "}", Reason: reason}
+	placeholder := r.Placeholder()
 	if r.id == nil {
-		return anything
+		return placeholder
 	}
 
 	stored := r.storedProperties()
@@ -47,7 +42,7 @@ func (r *resource) reference() value.Value {
 	// Radius also exposes each property at the top level, unless the resource has that key itself.
 	reference := value.MapOf(stored)
 	for _, key := range []string{"location", "systemData", "tags"} {
-		reference[key] = r.deferredAt(key, reason)
+		reference[key] = r.deferredAt(key, placeholder.Reason)
 	}
 
 	// The elements have no positions, so that a diagnostic about one is reported where it is used.
@@ -61,7 +56,7 @@ func (r *resource) reference() value.Value {
 		return reference
 	}
 
-	return source.OpenObject(anything).With(reference)
+	return source.OpenObject(placeholder).With(reference)
 }
 
 // hasAllKeys reports whether stored properties have every key that they can have.
@@ -117,13 +112,13 @@ func (r *resource) existingProperties() value.Value {
 
 	if r.schema != nil {
 		for name, s := range r.schema.Properties {
-			property := r.deferredAt("properties."+name, errExisting)
+			property := r.deferredAt("properties."+name, eval.ErrExisting)
 			property.Type = s.Kind
 			declared[name] = property
 		}
 	}
 
-	return r.openProperties(errExisting).With(declared)
+	return r.openProperties(eval.ErrExisting).With(declared)
 }
 
 // untypedProperties returns the stored properties of a resource without a manifest, any of whose

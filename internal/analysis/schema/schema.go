@@ -50,10 +50,6 @@ type Schema struct {
 	// Undefined reports whether the schema stands in for a type that the files do not define.
 	Undefined bool
 
-	// MayBeSensitive reports whether any part of a Bicep type could not be read, so that it may be
-	// marked @secure().
-	MayBeSensitive bool
-
 	Nullable  bool
 	ReadOnly  bool // set by the recipe, not by the developer
 	Sensitive bool // x-radius-sensitive

@@ -25,7 +25,7 @@ func Distance(from, to string) int {
 		up, down = up[1:], down[1:]
 	}
 
-	// A step out of the working directory on the way to from is a step down on the way back.
+	// Each ".." in from is a step down on the way back, not a step up.
 	back, out := countParents(up), countParents(down)
 
 	return (len(up)-back+out)*stepUp + len(down) - out + back

@@ -74,12 +74,13 @@ func (o Options) addressFor(source string) (string, bool) {
 }
 
 func (l *loader) attachModule(recipe *Recipe, address string, m *module.Module) {
-	if recipe.Kind == m.Language || recipe.Kind != module.Bicep && recipe.Kind != module.Terraform {
+	isValidKind := recipe.Kind == module.Bicep || recipe.Kind == module.Terraform
+	if !isValidKind || recipe.Kind == m.Language {
 		recipe.Module = m
 		return
 	}
 
-	l.block(nil, diag.Errorf(ErrOption, recipe.Definition.Get("kind").Range,
+	l.block(recipe.Owner, diag.Errorf(ErrOption, recipe.Definition.Get("kind").Range,
 		"The kind of this recipe is %q, but the module for %s is written in %s. "+
 			"Correct the kind, or pass the module's %[1]s files alone.", recipe.Kind, diag.Quote(address), m.Language))
 }

@@ -106,7 +106,7 @@ func TestProblemsOfDeclarations(t *testing.T) {
 			edit("2025", "2023"), edit("'prod'", "''"), edit("'prod'", "bad"), edit("'prod'", "'a-'"),
 			edit("'prod'", "'"+strings.Repeat("a", 64)+"'"), coreResource("applications", "a_b", ""),
 		},
-		reports(workspace.ErrUnknownVersion): {edit("2025", "2027"), edit("-preview", "")},
+		reports(workspace.ErrUnknownCoreType): {edit("2025", "2027"), edit("-preview", "")},
 		reports(workspace.ErrInvalidField): {
 			env("recipePacks: 'a'"), pack + env("recipePacks: shared.id"), pack + env("recipePacks: [shared]"),
 		},

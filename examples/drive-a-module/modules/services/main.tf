@@ -59,10 +59,11 @@ data "paramresolver_parameters" "service" {
   strict_paths = true
 
   # The data source cannot tell which values are sensitive, so list whichever the caller has marked.
-  sensitive_parameters = [for k, v in var.parameters : k if issensitive(jsonencode(v))]
+  # Look each one up by its key: the values of a for expression lose the mark of their collection.
+  sensitive_parameters = [for k in keys(var.parameters) : k if issensitive(jsonencode(var.parameters[k]))]
   sensitive_paths = concat(
-    [for k, v in each.value : "context.resource.properties.${k}" if issensitive(jsonencode(v))],
-    [for k, v in local.database : "context.resource.connections.database.properties.${k}" if issensitive(jsonencode(v))],
+    [for k in keys(each.value) : "context.resource.properties.${k}" if issensitive(jsonencode(each.value[k]))],
+    [for k in keys(local.database) : "context.resource.connections.database.properties.${k}" if issensitive(jsonencode(local.database[k]))],
   )
 
   nonsensitive_parameters = var.nonsensitive_parameters

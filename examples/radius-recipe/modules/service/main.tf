@@ -8,9 +8,10 @@ terraform {
   }
 }
 
-# Radius sets this variable.
+# Radius sets this variable, but only after terraform get, which in Terraform 1.15 fails without a default.
 variable "context" {
-  type = any
+  type    = any
+  default = null
 }
 
 # Each of these receives an expression as a string, so none can be a number or a bool.

@@ -149,7 +149,7 @@ func (s *scope) missingElement(access *syntax.Access, base source.Node, name str
 			return source.Node{}, err
 		}
 
-		// Any other code may contain a secret.
+		// Quote only a reference, because other code may contain a secret.
 		subject := "This value"
 		if isReference(access.Base) {
 			subject = s.file.Source.Code(access.Base.Range())

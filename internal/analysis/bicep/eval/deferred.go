@@ -24,6 +24,9 @@ var (
 	// may omit some. Reading any other key is an error.
 	ErrOptionalKeys = fmt.Errorf("optional keys: %w", ErrDeployTime)
 
+	// ErrExisting is the [ErrDeployTime] for a resource that the files refer to, but do not deploy.
+	ErrExisting = fmt.Errorf("existing resource: %w", ErrDeployTime)
+
 	// ErrUnsupported means that this package does not compute the operation for the given operands.
 	// Usually they are invalid, which the Bicep compiler reports.
 	ErrUnsupported = errors.New("unsupported operation")

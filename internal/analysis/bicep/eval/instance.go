@@ -330,7 +330,17 @@ func (i *Instance) reference() value.Value {
 		}
 	}
 
-	return DeployTime(i.Address)
+	return i.Placeholder()
+}
+
+// Placeholder returns the value of a reference to the instance if nothing is known about it.
+func (i *Instance) Placeholder() *value.Deferred {
+	placeholder := DeployTime(i.Address)
+	if i.Resource != nil && i.Resource.Existing {
+		placeholder.Reason = ErrExisting
+	}
+
+	return placeholder
 }
 
 // Outputs returns an object with the outputs of the file. It is deferred if the file has a syntax
@@ -342,7 +352,7 @@ func (e *Evaluator) Outputs() source.Node {
 
 	outputs := source.NewObject()
 	for _, output := range syntax.DeclsOf[*syntax.Output](e.file) {
-		secrecy := secrecyOf(output.Symbol(), e.outputSchema(output))
+		secrecy := e.secrecyOf(output.Symbol(), output.Decorators, output.Type)
 		outputs.Fields[output.Symbol()] = e.hide(e.Eval(output.Value), secrecy, value.Deferred{})
 	}
 

@@ -45,7 +45,7 @@ func (e *Evaluator) evalParam(param *syntax.Param) (source.Node, error) {
 	defer delete(e.active, param)
 
 	name, declared := param.Symbol(), e.ParamSchema(param, &schema.Schema{})
-	secrecy := cmp.Or(secrecyOf(name, declared), e.config.Secure[name])
+	secrecy := cmp.Or(e.secrecyOf(name, param.Decorators, param.Type), e.config.Secure[name])
 
 	n := e.hide(e.bindParam(param, declared), secrecy, value.Deferred{Source: "${" + name + "}", Type: declared.Kind})
 	e.values[param] = n
@@ -87,7 +87,7 @@ func (e *Evaluator) defaultValue(param *syntax.Param, declared *schema.Schema) s
 		return n
 	}
 
-	return validateParam(param, declared, n)
+	return e.validateParam(param, declared, n)
 }
 
 // passedValue returns the value that is passed for a parameter, which is null if there is none.
@@ -115,12 +115,12 @@ func (e *Evaluator) accept(param *syntax.Param, declared *schema.Schema, passed 
 
 	passed.Origin.Parameter = true
 
-	return validateParam(param, declared, passed)
+	return e.validateParam(param, declared, passed)
 }
 
 // validateParam returns the value of a parameter if it matches the declaration, and otherwise defers
 // it with a diagnostic.
-func validateParam(param *syntax.Param, declared *schema.Schema, passed source.Node) source.Node {
+func (e *Evaluator) validateParam(param *syntax.Param, declared *schema.Schema, passed source.Node) source.Node {
 	violations := declared.Validate(passed.Value, schema.NullIsAbsent)
 
 	i := slices.IndexFunc(violations, schema.Violation.IsRejected)
@@ -129,7 +129,7 @@ func validateParam(param *syntax.Param, declared *schema.Schema, passed source.N
 	}
 
 	subject := "It"
-	if path := violations[i].Path; path != nil && secrecyOf(param.Symbol(), declared) != nil {
+	if path := violations[i].Path; path != nil && e.secrecyOf(param.Symbol(), param.Decorators, param.Type) != nil {
 		subject, violations[i].Misspelling = "A part of it", "" // its keys may be secret too
 	} else if path != nil {
 		subject = value.PathOf(param.Symbol()).Join(path).String()

@@ -29,12 +29,8 @@ func (e *Evaluator) ParamSchema(param *syntax.Param, fallback *schema.Schema) *s
 
 // IsSecure reports whether an output is marked @secure(), itself or through the type of a string.
 func (e *Evaluator) IsSecure(output *syntax.Output) bool {
-	s := e.outputSchema(output)
+	s := e.schemaOf(syntax.TypeMember{Type: output.Type}, nil)
 	return output.Decorators.Find("secure") != nil || s.Sensitive && s.Kind == value.KindString
-}
-
-func (e *Evaluator) outputSchema(output *syntax.Output) *schema.Schema {
-	return e.schemaOf(syntax.TypeMember{Decorators: output.Decorators, Type: output.Type}, nil)
 }
 
 func (e *Evaluator) schemaOf(member syntax.TypeMember, fallback *schema.Schema) *schema.Schema {
@@ -91,8 +87,7 @@ func (b *schemaBuilder) addType(e *Evaluator, expr syntax.Type) {
 
 	// The evaluation of any value reports the exceeded budget.
 	if expr != nil && e.budget.spend(expr, stepCost) != nil {
-		b.addUnknown()
-		return
+		expr = nil
 	}
 
 	switch expr := expr.(type) {
@@ -133,27 +128,21 @@ func (b *schemaBuilder) addType(e *Evaluator, expr syntax.Type) {
 		}
 
 	case *syntax.DerivedType:
-		b.addUnknown()
+		b.useFallback()
 		b.Nullable = b.Nullable && !expr.OfResource
 
-	default: // a parameter file has no types
+	default:
 		b.useFallback()
 	}
 }
 
-// useFallback replaces what has been built with the fallback.
+// useFallback replaces what has been built with the fallback, for a type that is not known.
 func (b *schemaBuilder) useFallback() { *b.Schema = *b.fallback }
-
-// addUnknown applies a type whose definition is not available.
-func (b *schemaBuilder) addUnknown() {
-	b.useFallback()
-	b.MayBeSensitive = true
-}
 
 // part returns the schema of a part of the type. A sensitive part makes the whole sensitive.
 func (b *schemaBuilder) part(e *Evaluator, member syntax.TypeMember, fallback *schema.Schema) *schema.Schema {
 	s := e.schemaOf(member, fallback)
-	b.Sensitive, b.MayBeSensitive = b.Sensitive || s.Sensitive, b.MayBeSensitive || s.MayBeSensitive
+	b.Sensitive = b.Sensitive || s.Sensitive
 
 	return s
 }
@@ -168,14 +157,13 @@ func (b *schemaBuilder) addNamed(e *Evaluator, name string) {
 	case isAlias && !b.aliases[alias]:
 		b.aliases[alias] = true
 		b.add(e, syntax.TypeMember{Decorators: alias.Decorators, Type: alias.Type})
-		b.MayBeSensitive = b.MayBeSensitive || len(e.file.Errors) > 0 // a syntax error may hide a decorator
 	case name == "any":
 		b.useFallback()
 		b.Undefined = false
 	case primitiveKinds[name] != value.KindAny:
 		b.SetKind(primitiveKinds[name])
 	default:
-		b.addUnknown()
+		b.useFallback()
 	}
 }
 
@@ -195,7 +183,7 @@ func (b *schemaBuilder) addUnion(e *Evaluator, union *syntax.UnionType) {
 		own := *b.Schema
 		b.useFallback()
 		b.union = nil
-		b.Nullable, b.Sensitive, b.MayBeSensitive = b.Nullable || own.Nullable, own.Sensitive, own.MayBeSensitive
+		b.Nullable, b.Sensitive = b.Nullable || own.Nullable, own.Sensitive
 
 		return
 	}

@@ -435,9 +435,14 @@ type (
 	}
 
 	// A DerivedType is computed from another type or from a resource type, as in config.size or
-	// resourceInput<'…'>. The tree does not keep its parts.
+	// resourceInput<'…'>.
 	DerivedType struct {
 		typeExpr
+
+		// Base is the type or the namespace that it is computed from, or nil. Name is what follows
+		// the dot, or "" for any other derivation.
+		Base Type
+		Name string
 
 		// OfResource reports whether the type is resourceInput<...> or the like, or a part of one.
 		OfResource bool

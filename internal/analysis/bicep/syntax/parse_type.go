@@ -57,8 +57,8 @@ func (p *parser) parsePostfixType() Type {
 			base, isDerived := t.(*DerivedType)
 			ofResource := p.at("<") || isDerived && base.OfResource
 
-			p.parseDerivation()
-			t = &DerivedType{typeExpr: p.typeFrom(first), OfResource: ofResource}
+			name := p.parseDerivation()
+			t = &DerivedType{typeExpr: p.typeFrom(first), Base: t, Name: name, OfResource: ofResource}
 
 		default:
 			return t
@@ -69,7 +69,7 @@ func (p *parser) parsePostfixType() Type {
 }
 
 // derivation := "." ( name | "*" ) | "[" ( expression | "*" ) "]" | "<" type* ">" | "!"
-func (p *parser) parseDerivation() {
+func (p *parser) parseDerivation() (name string) {
 	switch {
 	case p.at("<"):
 		p.parseList(angleBrackets, func() { p.parseType() })
@@ -89,12 +89,14 @@ func (p *parser) parseDerivation() {
 		if p.at("*") {
 			p.next()
 		} else {
-			p.expectName()
+			name = p.expectName().text
 		}
 
 	default:
 		p.expect("!")
 	}
+
+	return name
 }
 
 // primaryType := name | "resource" string | literalType | objectType | tupleType | "(" type ")"

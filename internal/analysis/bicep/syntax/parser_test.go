@@ -225,13 +225,14 @@ func TestParseTrees(t *testing.T) {
 		{"param p\n| 'a'\n| -1 | 2 | true", "Param(Union(Literal(a),Literal(-1),Literal(2),Literal(true)))"},
 		{
 			"param p a.b.* | c<'d'>! | resource 'e' | !f | -g",
-			"Param(Union(Derived(),Derived(OfResource),Derived(),Derived(),Derived()))",
+			"Param(Union(Derived(Derived(Named(a) b)),Derived(Derived(Named(c) OfResource) OfResource)," +
+				"Derived(),Derived(),Derived()))",
 		},
 		{"param p { a: b, *: c }", "Param(Object(TypeMember(String(Chunk(a)) Named(b)),TypeMember(Named(c))))"},
 		{"type t = [@f() a]", "TypeDecl(Tuple(TypeMember(Call(f) Named(a))))"},
 		{"func f(a int, b int) int => c", "Func(a,b c)"},
 		{"var v = { for: a[b\n+ c] }", "Var(Object(Element(String(Chunk(for)) Access(a Binary(+ b c)))))"},
-		{"param p\nparam q a<\nb\n[]>", "Param(),Param(Derived(OfResource))"},
+		{"param p\nparam q a<\nb\n[]>", "Param(),Param(Derived(Named(a) OfResource))"},
 		{"var v = '${(a.b)}'", "Var(String(Chunk(Access(a String(Chunk(b))))))"},
 		{"resource r 'x:A/b@1' existing = if (c) d", "Resource(Resource(A/b 1) Existing c d)"},
 		{"module m 'a' = if (b) c\noutput o int = d", "Module(Constant(a) b c),Output(Named(int) d)"},
