@@ -39,6 +39,7 @@ type secureParameter struct{ declaration, value, read string }
 var secureParameters = []secureParameter{
 	{"@secure()\nparam p string", "%s", "p"},
 	{"@sys.secure()\nparam p object", "{ a: [%s] }", "p.a[0]"},
+	{"@secure()\ntype int = string\nparam p int", "%s", "p"},
 	{"param p token", "%s", "p"},
 	{"param p token?", "%s", "p"},
 	{"param p token[]", "[%s]", "p[0]"},

@@ -82,8 +82,11 @@ func (w *secrecyWalker) walk(e *Evaluator, t syntax.Type) {
 	switch t := t.(type) {
 	case nil, *syntax.LiteralType: // a parameter file has no types
 	case *syntax.NamedType:
-		if _, isPrimitive := primitiveKinds[t.Name]; !isPrimitive && t.Name != "any" {
-			w.walkDecl(e, e.file.Lookup(t.Name))
+		switch decl := e.file.Lookup(t.Name).(type) {
+		case *syntax.TypeDecl, *syntax.Import:
+			w.walkDecl(e, decl)
+		default:
+			w.unknown = w.unknown || t.Name != "any" && primitiveKinds[t.Name] == value.KindAny
 		}
 	case *syntax.NullableType:
 		w.walk(e, t.Base)
