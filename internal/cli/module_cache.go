@@ -42,17 +42,14 @@ type installedModule struct {
 // terraform get has run. note receives the reasons why a directory or a module in it is not used.
 // These are not errors, so that one command works for any pack, and before the first download.
 func openModuleCache(directories []string, note func(string)) *moduleCache {
-	c := &moduleCache{roots: slices.Clone(directories), note: note, byLocation: map[string]*module.Module{}}
+	c := &moduleCache{note: note, byLocation: map[string]*module.Module{}}
 
-	for i, root := range directories {
-		// No shell expands the tilde in -module-cache=~/.bicep, or in the arguments of a hook.
-		if home, err := os.UserHomeDir(); err == nil && strings.HasPrefix(root, "~/") {
-			root = filepath.Join(home, root[len("~/"):])
-			c.roots[i] = root
-		}
+	for _, directory := range directories {
+		root := expandHome(directory)
+		c.roots = append(c.roots, root)
 
 		if !isDirectory(filepath.Join(root, bicepModules)) && !isDirectory(filepath.Join(root, terraformModules)) {
-			note(diag.Quote(directories[i]) + " has no downloaded modules.")
+			note(diag.Quote(directory) + " has no downloaded modules.")
 		}
 
 		var manifest struct{ Modules []installedModule }
@@ -69,6 +66,22 @@ func openModuleCache(directories []string, note func(string)) *moduleCache {
 	}
 
 	return c
+}
+
+// expandHome replaces a leading "~/" with the home directory, if there is one. No shell does that in
+// -module-cache=~/.bicep, or in the arguments of a hook.
+func expandHome(name string) string {
+	rest, ok := strings.CutPrefix(name, "~/")
+	if !ok {
+		return name
+	}
+
+	home, err := os.UserHomeDir()
+	if err != nil {
+		return name
+	}
+
+	return filepath.Join(home, rest)
 }
 
 // find implements [workspace.Options.FindModule].
@@ -115,13 +128,13 @@ func (c *moduleCache) locateTerraform(d download) string {
 	hasSource := func(m installedModule) bool { return slices.Contains(sources, m.Source) && m.Version == d.Version }
 
 	// After any error, Terraform keeps what it has downloaded, but may write no manifest.
-	var unlisted []installedModule
+	candidates := slices.Clone(c.installed)
 	for _, root := range c.roots {
-		unlisted = append(unlisted, installedModule{Key: d.Key, Dir: d.Directory(), root: root})
+		candidates = append(candidates, installedModule{Key: d.Key, Dir: d.Directory(), root: root})
 	}
 
 	for _, matches := range []func(installedModule) bool{hasKey, hasSource} {
-		for _, m := range slices.Concat(c.installed, unlisted) {
+		for _, m := range candidates {
 			if location := filepath.Join(m.root, m.Dir); matches(m) && existsBelow(m.root, location) {
 				return location
 			}

@@ -15,13 +15,15 @@ type MisplacedKey struct {
 	Key string
 
 	// Parent is the path of the object that has the key, and Home of the one where it belongs.
-	// Home is "" if the key wraps the whole context.
 	Parent, Home string
+
+	// WrapsContext reports whether the key holds the whole context. It then has no Home.
+	WrapsContext bool
 }
 
 // String returns a message that says where to move the key.
 func (m MisplacedKey) String() string {
-	if m.Home == "" {
+	if m.WrapsContext {
 		return `You passed an object that contains the context. Pass its "context" attribute instead.`
 	}
 
@@ -32,7 +34,7 @@ func (m MisplacedKey) String() string {
 // It ignores all other undefined keys, because a later version of Radius may add some.
 func Misplaced(context value.Value) []MisplacedKey {
 	if _, isWrapped := value.Lookup(context, "context").(value.Object); isWrapped {
-		return []MisplacedKey{{Key: "context", Parent: "context"}}
+		return []MisplacedKey{{Key: "context", Parent: "context", WrapsContext: true}}
 	}
 
 	return misplacedIn(context, "context")

@@ -122,12 +122,16 @@ func isComparedWithNumber(at site) bool {
 
 func checkEnvironmentName(pass *Pass, e *expression) {
 	for _, s := range e.comparisonSides() {
+		if e.code(s.operand) != "context.environment.name" {
+			continue
+		}
+
 		name, _ := paramresolver.LiteralValue(s.other).(value.String)
 		similar := pass.ws.EnvironmentsNamed(string(name))
 		isExact := func(environment *workspace.Environment) bool { return environment.Name == string(name) }
 		differsInCase := len(similar) > 0 && !slices.ContainsFunc(similar, isExact)
 
-		if differsInCase && e.code(s.operand) == "context.environment.name" {
+		if differsInCase {
 			pass.reportf(e.at(s.other.Span()), "The comparison is case-sensitive, and the environment is called %s.",
 				diag.Quote(similar[0].Name))
 		}

@@ -155,6 +155,11 @@ func (m *model) mayBeOverridden(r *recipe, name string) bool {
 // mayQuote reports whether a part of a resolved parameter is a scalar that nothing marks as sensitive.
 // Unless the workspace hides secure parameters, any value may come from one.
 func (m *model) mayQuote(r *recipe, name string, n source.Node) bool {
+	isScalar := n.Exists() && value.IsKnown(n.Value) && !n.Value.Kind().IsCollection()
+	if !isScalar || !m.ws.OmitSecure || r.Module.Input(name).Sensitive {
+		return false
+	}
+
 	readsSecret := func(e *expression) bool {
 		return slices.ContainsFunc(e.properties, r.isSensitive)
 	}
@@ -165,9 +170,7 @@ func (m *model) mayQuote(r *recipe, name string, n source.Node) bool {
 		}
 	}
 
-	isScalar := n.Exists() && value.IsKnown(n.Value) && !n.Value.Kind().IsCollection()
-
-	return isScalar && m.ws.OmitSecure && !r.Module.Input(name).Sensitive
+	return true
 }
 
 func quoteScalar(v value.Value) string {

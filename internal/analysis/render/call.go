@@ -127,11 +127,12 @@ func (c call) resolve(present presenter) (value.Value, diag.Diagnostics) {
 // sensitive property of a connected resource. Neither setting the property nor a default helps.
 func (c call) adviseOnConnectedSecret(e paramresolver.Expression, errs diag.Diagnostics) {
 	path, ok := paramresolver.Select(e.Root, c.resolver.Read)[0].(*paramresolver.Path)
-	if !ok || c.connected[path.Connection] == nil {
+	if !ok {
 		return
 	}
 
-	if c.connected[path.Connection].schema.At(value.PathOf(strings.Split(path.Property, ".")...)).IsSensitive() {
+	target, property := c.connected[path.Connection], value.PathOf(strings.Split(path.Property, ".")...)
+	if target != nil && target.schema.At(property).IsSensitive() {
 		errs[0].Suggestion = ""
 		errs[0].Advice = "Radius erases the sensitive values of a connected resource, so this is always null. " +
 			"Pass the module the name of the secret instead, or set the value in a sensitive property of this resource."

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/bicep/eval"
-
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/recipecontext"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )

@@ -21,8 +21,8 @@ import (
 // requireRecipes reports each resource whose recipe is not in the files.
 func (d *deployment) requireRecipes() {
 	for _, r := range d.resources {
-		if r.absence != notAbsent {
-			d.block(r.owner, r.typeErrorf(workspace.ErrNeedsInput, "%s", d.describeAbsence(r)))
+		if r.missingRecipe != notMissing {
+			d.block(r.owner, r.typeErrorf(workspace.ErrNeedsInput, "%s", d.describeMissingRecipe(r)))
 		}
 	}
 }
@@ -146,8 +146,8 @@ func (d *deployment) displayFields(r *resource) value.Map {
 	}
 
 	switch {
-	case r.absence != notAbsent:
-		note(d.describeAbsence(r))
+	case r.missingRecipe != notMissing:
+		note(d.describeMissingRecipe(r))
 	case r.isManual():
 		note("The type is provisioned manually, so no recipe runs.")
 	case r.target.environment != nil && r.target.environment.IsSimulated():

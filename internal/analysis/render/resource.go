@@ -32,9 +32,9 @@ type resource struct {
 	stored value.Value // caches [resource.storedProperties]
 
 	// These are set if the resource needs a recipe. See [deployment.findRecipe].
-	target  target
-	recipe  *workspace.Recipe
-	absence absence
+	target        target
+	recipe        *workspace.Recipe
+	missingRecipe missingReason
 
 	call *call // set by [deployment.check] if there is a recipe
 }

@@ -5,7 +5,6 @@ package source
 
 import (
 	"path"
-	"slices"
 	"strings"
 )
 
@@ -32,7 +31,15 @@ func Distance(from, to string) int {
 }
 
 func countParents(elements []string) int {
-	return len(slices.DeleteFunc(slices.Clone(elements), func(element string) bool { return element != ".." }))
+	count := 0
+
+	for _, element := range elements {
+		if element == ".." {
+			count++
+		}
+	}
+
+	return count
 }
 
 // Nearest returns the candidates whose files have the least [Distance] from the file named from, in

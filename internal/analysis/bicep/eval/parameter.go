@@ -45,7 +45,7 @@ func (e *Evaluator) evalParam(param *syntax.Param) (source.Node, error) {
 	defer delete(e.active, param)
 
 	name, declared := param.Symbol(), e.ParamSchema(param, &schema.Schema{})
-	secrecy := cmp.Or(e.secrecyOf(name, param.Decorators, param.Type), e.config.Secure[name])
+	secrecy := cmp.Or(e.paramSecrecy(param), e.config.Secure[name])
 
 	n := e.hide(e.bindParam(param, declared), secrecy, value.Deferred{Source: "${" + name + "}", Type: declared.Kind})
 	e.values[param] = n
@@ -129,7 +129,7 @@ func (e *Evaluator) validateParam(param *syntax.Param, declared *schema.Schema, 
 	}
 
 	subject := "It"
-	if path := violations[i].Path; path != nil && e.secrecyOf(param.Symbol(), param.Decorators, param.Type) != nil {
+	if path := violations[i].Path; path != nil && e.paramSecrecy(param) != nil {
 		subject, violations[i].Misspelling = "A part of it", "" // its keys may be secret too
 	} else if path != nil {
 		subject = value.PathOf(param.Symbol()).Join(path).String()

@@ -56,6 +56,10 @@ func (e *Evaluator) secrecyOf(name string, decorators syntax.Decorators, declare
 	return &SecureError{Name: name, UnknownType: !w.secure}
 }
 
+func (e *Evaluator) paramSecrecy(param *syntax.Param) *SecureError {
+	return e.secrecyOf(param.Symbol(), param.Decorators, param.Type)
+}
+
 // A secrecyWalker visits all parts of a type. It reads the syntax rather than the schema, which
 // leaves out what it cannot validate. Its methods take the evaluator of the file that has the type.
 type secrecyWalker struct {
@@ -86,7 +90,9 @@ func (w *secrecyWalker) walk(e *Evaluator, t syntax.Type) {
 		case *syntax.TypeDecl, *syntax.Import:
 			w.walkDecl(e, decl)
 		default:
-			w.unknown = w.unknown || t.Name != "any" && primitiveKinds[t.Name] == value.KindAny
+			_, isPrimitive := primitiveKinds[t.Name]
+			isBuiltIn := isPrimitive || t.Name == "any"
+			w.unknown = w.unknown || !isBuiltIn
 		}
 	case *syntax.NullableType:
 		w.walk(e, t.Base)
@@ -145,7 +151,7 @@ func (e *Evaluator) SecureParameters() map[string]*SecureError {
 	secure := map[string]*SecureError{}
 
 	for _, param := range syntax.DeclsOf[*syntax.Param](e.file) {
-		if reason := e.secrecyOf(param.Symbol(), param.Decorators, param.Type); reason != nil {
+		if reason := e.paramSecrecy(param); reason != nil {
 			secure[param.Symbol()] = reason
 		}
 	}
