@@ -114,7 +114,4 @@ func (d *contextDataSource) Read(ctx context.Context, req datasource.ReadRequest
 
 	resp.Diagnostics.Append(resp.State.SetAttribute(ctx, path.Root("context"), toDynamic(built.value))...)
 	resp.Diagnostics.Append(resp.State.SetAttribute(ctx, path.Root("sensitive_paths"), sensitive)...)
-
-	// Otherwise the state would have a copy of the manifests for every instance.
-	resp.Diagnostics.Append(resp.State.SetAttribute(ctx, path.Root("resource_types"), types.DynamicNull())...)
 }

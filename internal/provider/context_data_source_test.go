@@ -93,7 +93,6 @@ func TestContextDataSourceMatchesFunction(t *testing.T) {
 	checkEqual(t, formatDiagnostics(diags), "")
 	checkEqual(t, state["context"], call(t, "context", arguments))
 	checkEqual(t, state["sensitive_paths"], tuple{"context.resource.properties.password"})
-	checkEqual(t, state["resource_types"], nil) // the state of each instance would repeat the manifests
 
 	resolved := call(t, "resolve", state["context"], tuple{
 		"{{context.resource.properties.size}}",

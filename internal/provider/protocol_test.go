@@ -104,18 +104,8 @@ func read(t *testing.T, name string, arguments object) (object, []*tfprotov6.Dia
 	schema, err := server.GetProviderSchema(t.Context(), &tfprotov6.GetProviderSchemaRequest{})
 	noError(t, err)
 
-	typ := schema.DataSourceSchemas[name].ValueType().(tftypes.Object)
-
-	attributes := map[string]tftypes.Value{}
-	for key, attributeType := range typ.AttributeTypes {
-		attributes[key] = tftypes.NewValue(attributeType, nil)
-	}
-
-	for key, argument := range arguments {
-		attributes[key] = toTerraform(argument)
-	}
-
-	config := encode(t, typ, tftypes.NewValue(typ, attributes))
+	typ := schema.DataSourceSchemas[name].ValueType()
+	config := encode(t, typ, configOf(typ, arguments))
 
 	validation, err := server.ValidateDataResourceConfig(t.Context(),
 		&tfprotov6.ValidateDataResourceConfigRequest{TypeName: name, Config: config})
@@ -134,6 +124,21 @@ func read(t *testing.T, name string, arguments object) (object, []*tfprotov6.Dia
 	noError(t, err)
 
 	return fromTerraform(t, state).(object), diags
+}
+
+// configOf returns the configuration of a block of the given type, in which all other arguments are
+// null.
+func configOf(typ tftypes.Type, arguments object) tftypes.Value {
+	attributes := map[string]tftypes.Value{}
+	for key, attributeType := range typ.(tftypes.Object).AttributeTypes {
+		attributes[key] = tftypes.NewValue(attributeType, nil)
+	}
+
+	for key, argument := range arguments {
+		attributes[key] = toTerraform(argument)
+	}
+
+	return tftypes.NewValue(typ, attributes)
 }
 
 func isError(d *tfprotov6.Diagnostic) bool { return d.Severity == tfprotov6.DiagnosticSeverityError }
