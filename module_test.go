@@ -21,39 +21,78 @@ variable "secret" {
 }
 
 resource "terraform_data" "password" {
-  input = "password-%d"
+  triggers_replace = %d
+}
+
+locals {
+  generated = sensitive("${var.secret}-${terraform_data.password.id}")
 }
 
 module "services" {
   source = "./modules/services"
   %s
 }
-
-output "services" {
-  value = module.services.resolved
-}
 `
 
-func (r runner) callServices(t *testing.T, dir, command string, version int, arguments string) string {
+// callServices runs a command on a caller of the module. It fails the test if the output has the
+// secret.
+func (r runner) callServices(t *testing.T, dir, command string, version int, arguments string) (string, error) {
 	t.Helper()
 
 	writeFile(t, filepath.Join(dir, "main.tf"), fmt.Sprintf(serviceCaller, version, arguments))
 
-	return r.mustRun(t, dir, command)
+	output, err := r.run(t, dir, command)
+	if strings.Contains(output, secret) {
+		t.Errorf("%s prints the secret:\n%s", command, output)
+	}
+
+	return output, err
+}
+
+func (r runner) applyServices(t *testing.T, dir string, version int, arguments string) string {
+	t.Helper()
+
+	output, err := r.callServices(t, dir, "apply", version, arguments)
+	if err != nil {
+		t.Fatalf("apply: %v\n%s", err, output)
+	}
+
+	return output
+}
+
+// passwords are the values of database_password with which the data source is read during the plan,
+// and during apply.
+var passwords = map[string]string{"known": `"a"`, "generated": "local.generated"}
+
+func TestModuleKeepsSettingThatGainsSecret(t *testing.T) {
+	const arguments = `
+  services          = { web = { size = "S" } }
+  database_host     = "orders.example.com"
+  database_password = "a"
+  parameters        = { name = "shop-{{context.resource.name}}", env = { LOG_LEVEL = "info"%s } }`
+
+	r := newRunner(t)
+	dir := r.prepare(t, "examples/drive-a-module")
+
+	checkContains(t, r.applyServices(t, dir, 1, fmt.Sprintf(arguments, "")), `LOG_LEVEL = "info"`)
+	checkContains(t, r.applyServices(t, dir, 1, fmt.Sprintf(arguments, ", STRIPE_KEY = var.secret")),
+		"~ env = (sensitive value)")
+
+	state := strings.Join(strings.Fields(readFile(t, filepath.Join(dir, "terraform.tfstate"))), "")
+	checkContains(t, state, `"triggers_replace":{"value":{"env":{"LOG_LEVEL":"info","STRIPE_KEY":"`+secret+`"}`)
 }
 
 func TestModuleHidesSensitiveVariables(t *testing.T) {
 	r := newRunner(t)
 
-	// With a generated password, the plan shows the arguments of the data source instead of its results.
-	for name, password := range map[string]string{"known": `"a"`, "generated": "terraform_data.password.output"} {
+	for name, password := range passwords {
 		t.Run(name, func(t *testing.T) {
 			dir := r.prepare(t, "examples/drive-a-module")
 
-			output := r.callServices(t, dir, "apply", 1, `
+			arguments := `
   services          = { web = { size = var.secret } }
   database_host     = var.secret
-  database_password = `+password+`
+  database_password = ` + password + `
   strict            = true
 
   parameters = {
@@ -62,13 +101,15 @@ func TestModuleHidesSensitiveVariables(t *testing.T) {
     env    = { STRIPE_KEY = "key ${var.secret}" }
     size   = "{{context.resource.properties.size}}"
     host   = "{{context.resource.connections.database.properties.host}}"
-  }`)
+  }`
 
-			if strings.Contains(output, secret) {
-				t.Errorf("the output has the secret:\n%s", output)
-			}
+			r.applyServices(t, dir, 1, arguments)
+			r.applyServices(t, dir, 2, arguments)
 
-			checkContains(t, output, `services = { "web" = { "name" = "shop-web" } }`)
+			// This plan shows what the state has.
+			output, _ := r.callServices(t, dir, "destroy", 2, arguments)
+			checkContains(t, output, "Destroy complete!", `- apiKey = (sensitive value) - env = (sensitive value) `+
+				`- host = (sensitive value) - name = "shop-web" - size = (sensitive value)`)
 		})
 	}
 }
@@ -85,31 +126,74 @@ func TestModuleHidesSensitiveCollections(t *testing.T) {
   parameters = { name = "web", size = "{{context.resource.properties.size}}" }`,
 	} {
 		t.Run(name, func(t *testing.T) {
-			output := r.callServices(t, r.prepare(t, "examples/drive-a-module"), "apply", 1, arguments+`
+			r.applyServices(t, r.prepare(t, "examples/drive-a-module"), 1, arguments+`
   database_host     = "orders.example.com"
   database_password = "a"`)
+		})
+	}
+}
 
-			if strings.Contains(output, secret) {
-				t.Errorf("the output has the secret:\n%s", output)
-			}
+func TestModuleRejectsBrokenRuleInFirstPlan(t *testing.T) {
+	const arguments = `
+  services          = { web = { size = "S" } }
+  database_host     = "orders.example.com"
+  database_password = local.generated
+  strict            = true
+  parameters        = { name = "web", apiKey = local.generated, id = terraform_data.password.id, broken = %q }`
+
+	r := newRunner(t)
+	dir := r.prepare(t, "examples/drive-a-module")
+
+	for rule, message := range map[string]string{
+		`{{context.resource.properties.size == 'S'}}`:  "Strings must use double quotes",
+		`{{context.resource.properties.prot == null}}`: `has no key "prot"`,
+		`{{resource.name}}`:                            "only because strict is true",
+	} {
+		output, err := r.callServices(t, dir, "plan", 1, fmt.Sprintf(arguments, rule))
+		if err == nil {
+			t.Errorf("the plan accepts %s", rule)
+		}
+
+		checkContains(t, output, "cannot resolve parameter broken", message)
+	}
+}
+
+func TestModuleHidesSecretInBrokenRule(t *testing.T) {
+	r := newRunner(t)
+
+	for name, password := range passwords {
+		t.Run(name, func(t *testing.T) {
+			output, _ := r.callServices(t, r.prepare(t, "examples/drive-a-module"), "apply", 1, `
+  services          = { web = { size = "S" } }
+  database_host     = "orders.example.com"
+  database_password = `+password+`
+  parameters        = { name = "web", key = "{{context.resource.properties.sise ? \"${var.secret}\" : 0}}" }`)
+
+			checkContains(t, output, "Cannot resolve parameter key", "{{context.resource.properties.sise ? *** : ***}}")
 		})
 	}
 }
 
 func TestModuleSurvivesRotatedPassword(t *testing.T) {
 	const arguments = `
-  services          = { web = { size = "S" }, worker = { size = "S" } }
+  services          = { web = { size = "S" } }
   database_host     = "orders.example.com"
-  database_password = terraform_data.password.output
-  parameters        = yamldecode(file("parameters.yaml"))`
+  database_password = local.generated
+  parameters        = merge(yamldecode(file("parameters.yaml")), { apiKey = local.generated })`
 
 	r := newRunner(t)
 	dir := r.prepare(t, "examples/drive-a-module")
 
-	r.callServices(t, dir, "apply", 1, arguments)
+	r.applyServices(t, dir, 1, arguments)
 
-	checkContains(t, r.callServices(t, dir, "apply", 2, arguments),
-		"will be read during apply", "Plan: 0 to add, 3 to change, 0 to destroy.")
+	output := r.applyServices(t, dir, 2, arguments)
+	checkContains(t, output, "will be read during apply", `terraform_data.configuration["web"] must be replaced`)
+
+	if strings.Contains(output, "terraform_data.service[\"web\"] must be replaced") {
+		t.Errorf("the service is replaced:\n%s", output)
+	}
+
+	checkContains(t, r.applyServices(t, dir, 2, arguments), "No changes.")
 }
 
 func TestModuleLeavesStrictToCaller(t *testing.T) {

@@ -134,6 +134,27 @@ func TestRecipeRequiresItsConnection(t *testing.T) {
 	checkContains(t, output, `The service needs a connection named "database".`)
 }
 
+// Radius applies defaults only when it saves a resource, so an older one lacks a new property.
+func TestRecipeGuardFreesOlderResource(t *testing.T) {
+	const tier = "context.resource.properties.tier"
+
+	r, dir := newRunner(t), copyExample(t, recipeExample)
+	pack := filepath.Join(dir, "pack.bicep")
+
+	r.mustRunRecipe(t, dir, "apply", deployContext(object{"size": "L"}))
+
+	replaceInFile(t, filepath.Join(dir, "types.yaml"),
+		"url: {", "tier: { type: string, default: basic }\n            url: {")
+	replaceInFile(t, pack, "'shop-", "'{{"+tier+"}}-")
+
+	output, _ := r.runRecipe(t, dir, "destroy", deleteContext())
+	checkContains(t, output, tier+" is not set")
+
+	replaceInFile(t, pack, tier, tier+` == null ? "basic" : `+tier)
+	checkContains(t, r.mustRun(t, dir, "check"), "0 errors, 0 warnings")
+	checkContains(t, r.mustRunRecipe(t, dir, "destroy", deleteContext()), "Resources: 2 destroyed")
+}
+
 // Each of these mistakes deploys, and fails the delete until it is corrected.
 func TestRecipeMistakesFailTheDelete(t *testing.T) {
 	tests := map[string]struct{ file, correct, mistaken, failure, finding string }{

@@ -19,11 +19,8 @@ module "services" {
   strict     = true
 }
 
-output "services" {
-  value = module.services.resolved
-}
-
-output "secrets" {
-  value     = module.services.secrets
+# In a root module, an output must be sensitive if any part of it is.
+output "settings" {
+  value     = module.services.settings
   sensitive = true
 }

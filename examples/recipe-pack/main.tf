@@ -6,7 +6,7 @@ terraform {
   required_providers {
     paramresolver = {
       source  = "paramresolver/paramresolver"
-      version = "~> 0.1"
+      version = "~> 0.1.0"
     }
   }
 }

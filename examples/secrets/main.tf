@@ -1,6 +1,9 @@
 terraform {
   required_providers {
-    paramresolver = { source = "paramresolver/paramresolver" }
+    paramresolver = {
+      source  = "paramresolver/paramresolver"
+      version = "~> 0.1.0"
+    }
   }
 }
 

@@ -67,6 +67,9 @@ type Diagnostic struct {
 	// recipe context. It is output only: no code may test or rewrite it.
 	Message string
 
+	// Redacted is Message with [Mask] in place of each [Verbatim] argument, or "" if it has none.
+	Redacted string
+
 	// Advice is a further sentence about the fix. A caller sets it when it knows a remedy that the
 	// author of the message cannot, such as the name of an argument.
 	Advice string
@@ -79,7 +82,12 @@ type Diagnostic struct {
 
 // Errorf returns an error diagnostic with the given cause and range, either of which may be zero.
 func Errorf(cause error, rng Range, format string, args ...any) *Diagnostic {
-	return &Diagnostic{Cause: cause, Range: rng, Message: fmt.Sprintf(format, args...)}
+	return &Diagnostic{
+		Cause:    cause,
+		Range:    rng,
+		Message:  fmt.Sprintf(format, args...),
+		Redacted: redactf(format, args),
+	}
 }
 
 // Newf returns an error diagnostic that has only a message.

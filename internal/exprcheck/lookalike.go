@@ -122,9 +122,9 @@ func checkDelimiters(t paramresolver.Template, expression value.Span) diag.Diagn
 
 // warnf returns a warning that shows one span of the string and marks another.
 func warnf(t paramresolver.Template, shown, marked value.Span, format string, args ...any) *diag.Diagnostic {
-	return &diag.Diagnostic{
-		Severity: diag.Warning,
-		Excerpt:  diag.Excerpt{Text: shown.Of(t.Text), Offset: shown.Start, Span: marked.Shift(-shown.Start)},
-		Message:  fmt.Sprintf(format, args...),
-	}
+	d := diag.Newf(format, args...)
+	d.Severity = diag.Warning
+	d.Excerpt = diag.Excerpt{Text: shown.Of(t.Text), Offset: shown.Start, Span: marked.Shift(-shown.Start)}
+
+	return d
 }

@@ -60,5 +60,6 @@
 // # Diagnostics
 //
 // Every diagnostic has an excerpt, which shows the expression and marks the offending part. No
-// diagnostic contains a value from the context.
+// diagnostic contains a value from the context. If the parameter itself may contain a secret,
+// [Redact] hides its text.
 package paramresolver

@@ -4,7 +4,6 @@
 package paramresolver
 
 import (
-	"fmt"
 	"strings"
 	"unicode"
 
@@ -181,11 +180,17 @@ func (e Expression) Excerpt(span value.Span) diag.Excerpt {
 
 // Warnf returns a warning about a span of the expression.
 func (e Expression) Warnf(span value.Span, format string, args ...any) *diag.Diagnostic {
-	return &diag.Diagnostic{Severity: diag.Warning, Excerpt: e.Excerpt(span), Message: fmt.Sprintf(format, args...)}
+	d := diag.Newf(format, args...)
+	d.Severity, d.Excerpt = diag.Warning, e.Excerpt(span)
+
+	return d
 }
 
 // errorAt returns an error about a span of an expression. Its excerpt has only the span, until a
 // caller that has the [Expression] completes it.
 func errorAt(span value.Span, format string, args ...any) *diag.Diagnostic {
-	return &diag.Diagnostic{Excerpt: diag.Excerpt{Span: span}, Message: fmt.Sprintf(format, args...)}
+	d := diag.Newf(format, args...)
+	d.Excerpt.Span = span
+
+	return d
 }

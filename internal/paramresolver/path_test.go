@@ -22,7 +22,10 @@ func TestInvalidPaths(t *testing.T) {
 		},
 		{"{{context.resource.⟦propertis⟧.size}}", `context.resource has no "propertis". Did you mean "properties"?`},
 		{"{{context.⟦env⟧.name}}", `The context has no "env". Did you mean "environment"?`},
-		{"{{context.runtime.⟦aci⟧}}", `context.runtime has no "aci". Radius defines only kubernetes.`},
+		{"{{context.runtime.⟦aci⟧}}", `context.runtime has no "aci". Radius defines only kubernetes. ` +
+			"Any other value belongs in context.resource.properties."},
+		{"{{context.environment.⟦region⟧}}", `context.environment has no "region". Radius defines only name and id. ` +
+			"Any other value belongs in context.resource.properties."},
 		{
 			"{{context.azure.⟦subscriptionId⟧}}",
 			`context.azure has no "subscriptionId". Did you mean "context.azure.subscription.subscriptionId"?`,

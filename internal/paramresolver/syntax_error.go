@@ -25,18 +25,19 @@ const (
 	msgConditional    = "To choose a value, write condition ? value : other value."
 	msgSafeNavigation = "Use a plain dot: any property of an unset object is null."
 	msgHelm           = "A Helm or Go template cannot contain a context path. Put the path in braces of its own."
-	msgWrongQuotes    = `Strings must use double quotes: "$1".`
+	msgWrongQuotes    = `Strings must use double quotes: "%s".`
 	msgOddQuotes      = "A double quote is missing, or there is one too many. " +
 		"Strings must start and end with a double quote, and cannot contain one."
-	msgDefault = "For a default, write x == null ? DEFAULT : x with your value in place of DEFAULT."
-	msgOr      = `For "or" between conditions, write ||. ` + msgDefault
-	msgRunsOn  = `A double quote or "}}" is missing here, or the next characters are not valid in an expression.`
+	msgDefault  = "For a default, write x == null ? DEFAULT : x with your value in place of DEFAULT."
+	msgOrdering = "Values can only be compared with == and !=."
+	msgOr       = `For "or" between conditions, write ||. ` + msgDefault
+	msgRunsOn   = `A double quote or "}}" is missing here, or the next characters are not valid in an expression.`
 )
 
 // A hint is the message for invalid input that starts with a pattern.
 type hint struct {
 	pattern *regexp.Regexp
-	message string // may refer to submatches, as in [regexp.Regexp.Expand]
+	message string // a format with one verb for each group of the pattern
 }
 
 func newHint(pattern, message string) hint {
@@ -61,10 +62,14 @@ var operatorHints = slices.Concat(commonHints, []hint{
 	newHint(`!==`, `There is no "!==" operator. Write !=.`),
 	newHint(`=~`, `There is no "=~" operator. Write ==, which is case-sensitive.`),
 	newHint(`=>?`, `To compare, write ==.`),
-	newHint(`\?\?|\?:`, `There is no "$0" operator. `+msgDefault),
+	newHint(`\?\?`, `There is no "??" operator. `+msgDefault),
+	newHint(`\?:`, `There is no "?:" operator. `+msgDefault),
 	newHint(`\?\.`, msgSafeNavigation),
 	newHint(`<>`, `There is no "<>" operator. Write !=.`),
-	newHint(`[<>]=?`, `There is no "$0" operator. Values can only be compared with == and !=.`),
+	newHint(`<=`, `There is no "<=" operator. `+msgOrdering),
+	newHint(`>=`, `There is no ">=" operator. `+msgOrdering),
+	newHint(`<`, `There is no "<" operator. `+msgOrdering),
+	newHint(`>`, `There is no ">" operator. `+msgOrdering),
 	newHint(`&`, `For "and", write &&.`),
 	newHint(`\|\s*default\b`, "There are no pipes or filters. "+msgDefault),
 	newHint(`\|`, "There are no pipes or filters. "+msgOr),
@@ -103,26 +108,31 @@ var operandHints = slices.Concat(commonHints, []hint{
 	newHint(`[\pL_][\pL\pN_]*\s*\(`, msgFunction),
 	newHint(`=`, "There is a value missing before this operator."),
 	newHint(`\.`, `A path begins with "context.", and a number with a digit.`),
-	newHint(`-?[0-9][^\s?:()!=&|"]*`, `"$0" is not a number. Put a string in double quotes.`),
+	newHint(`(-?[0-9][^\s?:()!=&|"]*)`, `"%s" is not a number. Put a string in double quotes.`),
 	newHint(`-\s`, msgDashes),
 	newHint(`-`, msgArithmetic),
 	newHint(`\[\s*\]`, "Expressions have no lists. An empty list is false in a condition: write !x."),
 	newHint(`[\[\],]`, "Expressions have no lists."),
 })
 
-// matchHint returns the message of the first hint that matches at offset, and the
-// span of the match.
-func (p *parser) matchHint(hints []hint, offset int) (span value.Span, message string, ok bool) {
-	rest := p.source[offset:p.end]
-
+// matchHint returns the error of the first hint that matches at offset, and the span of the match.
+// The error is nil if no hint matches.
+func (p *parser) matchHint(hints []hint, offset int) (value.Span, *diag.Diagnostic) {
 	for _, h := range hints {
-		if match := h.pattern.FindStringSubmatchIndex(rest); match != nil {
-			span = value.Span{Start: offset, End: offset + match[1]}
-			return span, string(h.pattern.ExpandString(nil, h.message, rest, match)), true
+		match := h.pattern.FindStringSubmatch(p.source[offset:p.end])
+		if match == nil {
+			continue
 		}
+
+		var groups []any
+		for _, group := range match[1:] {
+			groups = append(groups, diag.Verbatim(group))
+		}
+
+		return value.SpanOf(match[0]).Shift(offset), diag.Newf(h.message, groups...)
 	}
 
-	return value.Span{}, "", false
+	return value.Span{}, nil
 }
 
 // fail aborts parsing with a syntax error.
@@ -138,8 +148,8 @@ func (p *parser) failWith(span value.Span, err *diag.Diagnostic) {
 
 // failExpectingOperator fails at a token that should be an operator or the end.
 func (p *parser) failExpectingOperator() {
-	if span, message, ok := p.matchHint(operatorHints, p.token.Start); ok {
-		p.fail(span, message)
+	if span, err := p.matchHint(operatorHints, p.token.Start); err != nil {
+		p.failWith(span, err)
 	}
 
 	switch {
@@ -160,13 +170,13 @@ func (p *parser) failExpectingOperator() {
 func (p *parser) failExpectingOperand() {
 	// The previous token may be the valid start of an invalid operator, as in "===".
 	if p.previous.End == p.token.Start {
-		if span, message, ok := p.matchHint(operatorHints, p.previous.Start); ok && span.End > p.previous.End {
-			p.fail(span, message)
+		if span, err := p.matchHint(operatorHints, p.previous.Start); err != nil && span.End > p.previous.End {
+			p.failWith(span, err)
 		}
 	}
 
-	if span, message, ok := p.matchHint(operandHints, p.token.Start); ok {
-		p.fail(span, message)
+	if span, err := p.matchHint(operandHints, p.token.Start); err != nil {
+		p.failWith(span, err)
 	}
 
 	word, rest := p.token.Of(p.source), p.source[p.token.Start:p.end]
@@ -187,8 +197,8 @@ func (p *parser) failExpectingOperand() {
 		p.failWith(value.SpanOf(name).Shift(p.token.Start), err)
 
 	default:
-		p.fail(p.token.Span, fmt.Sprintf(
-			"Unknown name %s. For a property, write %s.%s. For a string, add double quotes: %q.",
-			diag.Quote(word), recipecontext.PropertiesPath, word, word))
+		p.failWith(p.token.Span, diag.Newf(
+			`Unknown name "%s". For a property, write %s.%s. For a string, add double quotes: %[3]q.`,
+			diag.Verbatim(diag.Printable(word)), recipecontext.PropertiesPath, diag.Verbatim(word)))
 	}
 }

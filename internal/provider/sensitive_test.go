@@ -4,8 +4,12 @@
 package provider_test
 
 import (
+	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/hashicorp/terraform-plugin-go/tftypes"
+	"pgregory.net/rapid"
 )
 
 func sensitiveArguments(path string) object {
@@ -152,4 +156,106 @@ func TestSensitivePathThatParameterReadsMayBeAbsent(t *testing.T) {
 
 	checkEqual(t, formatDiagnostics(diags), "")
 	checkEqual(t, state["resolved"], object{"partition": "orders"})
+}
+
+func TestDiagnosticsHideListedParameters(t *testing.T) {
+	const (
+		rule   = `{{context.resource.properties.teir == "paid" ? "key" : 0}}`
+		masked = `{{context.resource.properties.teir == *** ? *** : ***}}`
+	)
+
+	tests := map[string]struct {
+		list             tftypes.Value
+		summary, excerpt string
+	}{
+		"listed":          {stringSet("env"), "env", masked},
+		"not listed":      {stringSet("other"), "env.KEY", rule},
+		"unknown element": {stringSet("other", unknownString), "env", masked},
+		"unknown list":    {unknownOf(tftypes.Set{ElementType: tftypes.String}), "env", masked},
+	}
+
+	for name, test := range tests {
+		t.Run(name, func(t *testing.T) {
+			_, diags := read(t, "paramresolver_parameters", object{
+				"context":              contextWith(object{"tier": "paid"}),
+				"parameters":           object{"env": object{"KEY": rule}, "other": "x"},
+				"sensitive_parameters": test.list,
+				"strict_paths":         true,
+			})
+
+			checkEqual(t, len(diags), 2) // one from validation, and one from the read
+
+			for _, d := range diags {
+				excerpt, _, _ := strings.Cut(d.Detail, "\n")
+
+				checkEqual(t, d.Summary, "Cannot resolve parameter "+test.summary)
+				checkEqual(t, excerpt, "  "+test.excerpt)
+			}
+		})
+	}
+}
+
+// secretMark is part of each form of the secret. It has only digits, so that a number can have it.
+const secretMark = "7391"
+
+// secretInPath matches a secret that is part of a path, which a diagnostic may show.
+var secretInPath = regexp.MustCompile(`(context|resource|properties)\.[^\s"(){}!=&|?:+,]*` + secretMark)
+
+func TestListedSecretAppearsInNoDiagnostic(t *testing.T) {
+	secrets := rapid.SampledFrom([]string{
+		`"k7391"`, `" k7391"`, `"k7391}}k7391"`, `"{{k7391 context.resource.name}}"`, `'k7391'`, "`k7391`",
+		`k7391`, `7391k`, `k7391.k7391`, `k7391!k7391`, `7391`, `0.73910`, `-7391`,
+	})
+
+	// Each $ is a secret.
+	templates := rapid.SampledFrom([]string{
+		`{{context.resource.properties.teir == $ ? $ : $}}`,
+		`{{context.resource.properties.pin == $}}`,
+		`{{context.resource.name == "a" || $}}`,
+		`{{$ == context.resource.name && $}}`,
+		`{{context.resource.properties.key || $}}`,
+		`{{!context.resource.name == $ ? context.resource.nam : $}}`,
+		`{{($ ? context.resource.properties.unset : $)}}`,
+		` {{context.resource.name ? $ : $}}`,
+		`user={{context.resource.name}} $ {{resource.name == $}} {{context.resource.properties.tags}}`,
+		`{"a": {"b": "{{context.resource.name}}", "c": $}}`,
+	})
+
+	typos := rapid.SampledFrom([]string{"", `"`, "'", " ", "{", "}", "}}", "(", "?", ":", "=", "+", ",", "\n"})
+
+	rapid.Check(t, func(r *rapid.T) {
+		// One read takes many parameters, which is faster than a read for each.
+		var parameters tuple
+
+		for range 20 {
+			text := templates.Draw(r, "template")
+			for strings.Contains(text, "$") {
+				text = strings.Replace(text, "$", secrets.Draw(r, "secret"), 1)
+			}
+
+			for range rapid.IntRange(0, 2).Draw(r, "typos") {
+				start := rapid.IntRange(0, len(text)).Draw(r, "start")
+				end := rapid.IntRange(start, min(len(text), start+2)).Draw(r, "end")
+				text = text[:start] + typos.Draw(r, "typo") + text[end:]
+			}
+
+			if !secretInPath.MatchString(text) {
+				parameters = append(parameters, object{text: text})
+			}
+		}
+
+		_, diags := read(t, "paramresolver_parameters", object{
+			"context":              contextWith(object{"tier": "paid", "pin": "0.73910", "tags": object{}}),
+			"parameters":           object{"p": parameters},
+			"sensitive_parameters": stringSet("p"),
+			"strict":               rapid.Bool().Draw(r, "strict"),
+			"strict_paths":         rapid.Bool().Draw(r, "strict_paths"),
+		})
+
+		for _, d := range diags {
+			if shown := d.Summary + d.Attribute.String() + d.Detail; strings.Contains(shown, secretMark) {
+				r.Fatalf("a diagnostic shows the secret:\n%s", shown)
+			}
+		}
+	})
 }

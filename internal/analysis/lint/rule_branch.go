@@ -55,8 +55,13 @@ func checkReachable(pass *Pass, e *expression) {
 		return
 	}
 
+	outcomes := e.outcomes
+	if e.recipe.older != nil {
+		outcomes = outcomesOf(matrix.NewSpace(e.recipe.older, maxCombinations, e.Root), e.Root)
+	}
+
 	selected := map[paramresolver.Node]bool{}
-	for _, o := range e.outcomes {
+	for _, o := range outcomes {
 		selected[o.branch] = true
 	}
 

@@ -38,7 +38,8 @@ func init() {
 			Severity: diag.Warning,
 			Doc: "A path is compared with `null` but always has a value: a property that is required or has a " +
 				"default, or `context.application.name`, which is an empty string without an application. " +
-				"The branch for `null` is never used.",
+				"The branch for `null` is never used. If the module [resolves expressions itself](radius-recipe.md), " +
+				"any property can be null on delete, because an older resource may lack it.",
 			Run:        eachExpression(checkNeverNull),
 			Supersedes: branchRules,
 			PerType:    true,
@@ -162,17 +163,19 @@ func checkNeverNull(pass *Pass, e *expression) {
 			continue
 		}
 
-		if reason := whyNeverNull(path, e.property(path)); reason != "" {
+		if reason := e.whyNeverNull(path); reason != "" {
 			pass.reportf(e.at(s.comparison.Span()), "%s is never null: %s", shortName(path), reason)
 		}
 	}
 }
 
-// whyNeverNull says why a path always has a value, or returns "". property may be nil.
-func whyNeverNull(path *paramresolver.Path, property *matrix.Property) string {
-	switch {
+// whyNeverNull says why a path always has a value, or returns "".
+func (e *expression) whyNeverNull(path *paramresolver.Path) string {
+	switch property := e.property(path); {
 	case recipecontext.SectionOf(path.Text) == recipecontext.Application:
 		return fmt.Sprintf(`without an application, it is an empty string. Write %s == "".`, path.Text)
+	case e.recipe.ResolvesInModule(): // on delete, an older resource may lack any property
+		return ""
 	case property == nil || property.Status != matrix.Readable || property.FirstOptional(nil) != "":
 		return ""
 	case property.IsRequired():

@@ -87,6 +87,25 @@ func (s *Schema) Redacted() *Schema {
 	return &redacted
 }
 
+// Optional returns a copy of s in which no property, at any depth, is required or has a default. s
+// may be nil, and must not be recursive.
+func (s *Schema) Optional() *Schema {
+	if s == nil {
+		return nil
+	}
+
+	optional := *s
+	optional.Required, optional.Default = nil, nil
+	optional.Items, optional.Additional = s.Items.Optional(), s.Additional.Optional()
+	optional.Properties = maps.Clone(s.Properties)
+
+	for name, property := range s.Properties {
+		optional.Properties[name] = property.Optional()
+	}
+
+	return &optional
+}
+
 // ReplaceSensitive returns v with each sensitive value that is not null replaced.
 func (s *Schema) ReplaceSensitive(v, replacement value.Value) value.Value {
 	switch {
