@@ -161,12 +161,12 @@ func TestRecipeMistakesFailTheDelete(t *testing.T) {
 		"unguarded connection": {
 			file: "pack.bicep", correct: `{{context.resource.connections.database.name == null ? "" : `,
 			mistaken: "{{ ",
-			failure:  "context.resource.connections.database.properties.host is not set", finding: "[may-be-null]",
+			failure:  "context.resource.connections.database.properties.host is not set", finding: "[null-on-delete]",
 		},
 		"unguarded secret": {
 			file: "pack.bicep", correct: `{{context.resource.properties.apiToken == null ? "" : `,
 			mistaken: "{{ ",
-			failure:  "context.resource.properties.apiToken is not set", finding: "[may-be-null]",
+			failure:  "context.resource.properties.apiToken is not set", finding: "[null-on-delete]",
 		},
 		"strict_paths": {
 			file: "modules/service/main.tf", correct: "strict               =", mistaken: "strict_paths =",

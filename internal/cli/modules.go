@@ -16,6 +16,7 @@ import (
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/lint"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/module"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/render"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 )
 
@@ -82,6 +83,9 @@ func runModules(args []string, stdout, stderr io.Writer) (int, error) {
 		case recipe.Module != nil || slices.Contains(downloads[recipe.Kind], d):
 		case ok:
 			downloads[recipe.Kind] = append(downloads[recipe.Kind], d)
+		case render.ExplainSource(recipe) != "":
+			r.note(fmt.Sprintf("%s: The module of this recipe is left out. %s",
+				recipe.Definition.Key, render.ExplainSource(recipe)))
 		default:
 			r.note(fmt.Sprintf("%s: The module of this recipe is left out, "+
 				"because its kind or its source is not known or not supported.", recipe.Definition.Key))

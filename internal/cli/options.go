@@ -132,6 +132,7 @@ func (o *options) load(stderr io.Writer) (*workspace.Workspace, *reader, error) 
 		OptionalModules: optional,
 		FindModule:      openModuleCache(o.caches, r.note).find,
 		Named:           r.named,
+		CommandLine:     true,
 		PreferNamed:     o.preferNamed,
 		Types:           types,
 		Open:            r.open,

@@ -39,7 +39,8 @@ func TestResourceTypesErrors(t *testing.T) {
 			}},
 			"b/types.yaml:3:3: Radius.Data/postgreSqlDatabases: " +
 				"The type is defined twice, with a different schema in a/types.yaml:3:3. " +
-				"Remove one of the definitions",
+				"" +
+				"Remove one of the definitions, or exclude one of the two files",
 		},
 		"decoded manifest": {
 			object{"resource_types": object{"namespace": "A.B"}},

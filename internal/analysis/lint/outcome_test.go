@@ -172,28 +172,19 @@ func TestOutcomes(t *testing.T) {
 		},
 		{
 			name: "undeclared name", file: "pack.bicep", old: "zone: zone", new: "zone: zon",
-			check: "no-such-name", render: "no-such-name", recipesFails: true,
+			check: "undeclared-name", render: "undeclared-name", recipesFails: true,
 		},
 		{
 			name: "broken pack that is not listed", file: "other.bicep", new: brokenPack, environment: "dev",
-			check: "syntax",
-		},
-		{name: "broken pack among all", file: "other.bicep", new: brokenPack, check: "syntax", recipesFails: true},
-		{
-			name: "broken environment that is not selected", file: "prod.bicep", new: brokenEnvironment,
-			environment: "dev", check: "syntax",
+			check: "syntax", render: "syntax", recipesFails: true,
 		},
 		{
 			name: "broken environment that may be selected", file: "prod.bicep", new: brokenEnvironment,
 			environment: "prod", check: "syntax", render: "syntax", recipesFails: true,
 		},
 		{
-			name: "broken environment that may be meant", file: "prod.bicep", new: brokenEnvironment,
-			check: "syntax", render: "syntax",
-		},
-		{
 			name: "suppressed syntax error", file: "env.bicep", old: "'Premium'", new: `"Premium"`, ignore: "syntax",
-			render: "syntax",
+			render: "syntax", recipesFails: true,
 		},
 		{
 			name: "error in another type", file: "types.yaml", old: "types:", new: "types:\n  queues: {}",

@@ -28,6 +28,13 @@ func init() {
 			Run:    checkLostInterpolations,
 		},
 		&Rule{
+			ID:       "undeclared-name",
+			Severity: diag.Error,
+			Doc: "A Bicep file uses a name that is not declared, such as a variable or the key of an object, " +
+				"so the file does not compile or its deployment fails.",
+			Causes: []error{eval.ErrUndeclared},
+		},
+		&Rule{
 			ID:       "failing-call",
 			Severity: diag.Error,
 			Doc: "A Bicep function or operator fails for its operands, such as `substring` past the end of a string " +

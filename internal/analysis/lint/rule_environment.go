@@ -8,7 +8,6 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/recipecontext"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
 // Rules about environments.
@@ -28,6 +27,22 @@ func init() {
 			Doc: "Two environments that are deployed together have the same Kubernetes namespace. Radius " +
 				"rejects the second.",
 			Run: checkSharedNamespaces,
+		},
+		&Rule{
+			ID:       "computed-packs",
+			Severity: diag.Warning,
+			Doc: "The `properties` or the `recipePacks` of an environment are not a literal, " +
+				"so `rad deploy` silently replaces them, and the environment gets Radius's default pack. " +
+				"A function call, a condition, a loop, a spread, a parameter and most variables have that effect. " +
+				"An environment in a module is not affected.",
+			Causes: []error{workspace.ErrComputedPacks},
+		},
+		&Rule{
+			ID:       "missing-provider",
+			Severity: diag.Warning,
+			Doc: "A recipe reads `context.azure` or `context.aws`, but the environment has no `providers`. " +
+				"The deployment fails unless the provider is added to the environment later.",
+			Run: eachExpression(checkMissingProviders),
 		},
 		&Rule{
 			ID:       "empty-namespace",
@@ -70,10 +85,21 @@ func checkSharedNamespaces(pass *Pass) {
 	}
 }
 
+func checkMissingProviders(pass *Pass, e *expression) {
+	if e.recipe.hasProviders() {
+		return // see checkProviderPaths
+	}
+
+	for _, path := range e.pathsWithoutProvider() {
+		section := recipecontext.SectionOf(path.Text)
+		pass.reportf(e.at(path.Span()), "The environment has no providers, so there is no %s. "+
+			"Set providers.%s in the environment, unless your deployment adds it.", path.Text, section.Name)
+	}
+}
+
 // checkEmptyNamespace relies on pkg/recipes/configloader/environment.go in Radius.
 func checkEmptyNamespace(pass *Pass, e *expression) {
-	providers := e.recipe.providers()
-	if !providers.IsObject() || e.template.fragment || !value.IsNull(value.Lookup(providers.Value, "kubernetes")) {
+	if e.template.fragment || !e.recipe.lacksProvider("kubernetes") {
 		return
 	}
 

@@ -101,12 +101,33 @@ func TestEmptyNamespace(t *testing.T) {
 		{"{}", namespace + ` == "" ? "a" : "b"`, ""},
 		{"{}", "context.resource.name", ""},
 		{"{}", `context.resource.name == "Prod"`, ""},
-		{"null", namespace, ""},
+		{"null", namespace, "empty-namespace " + namespace},
 		{"{ ...open }", namespace, ""},
 		{"{ kubernetes: { namespace: 'a' } }", namespace, ""},
 	} {
 		checkFindings(t, test.want, "", packWith(bicepRecipe+"parameters: { a: '{{"+test.expression+"}}' }")+
 			environmentWith("prod", "recipePacks: [pack.id], providers: "+test.providers))
+	}
+}
+
+func TestMissingProvider(t *testing.T) {
+	const (
+		region, namespace = "context.aws.region", "context.runtime.kubernetes.namespace"
+		listed            = "recipePacks: [pack.id]"
+	)
+
+	for _, test := range []struct{ properties, expression, want string }{
+		{listed, region, "missing-provider " + region},
+		{listed, "context.azure.resourceNameHash", "missing-provider context.azure.resourceNameHash"},
+		{listed, namespace, "empty-namespace " + namespace},
+		{listed, `context.resource.name == "a" ? ` + region + ` : "b"`, ""},
+		{listed + ", providers: {}", region, "no-such-path " + region},
+		{listed + ", providers: open", region, ""},
+		{listed + ", providers: { aws: open }", region, ""},
+		{"simulated: false", region, ""}, // the environment does not list the pack
+	} {
+		checkFindings(t, test.want, "", packWith(bicepRecipe+"parameters: { a: '{{"+test.expression+"}}' }")+
+			environmentWith("prod", test.properties))
 	}
 }
 

@@ -27,7 +27,7 @@ func init() {
 			ID:       "duplicate",
 			Severity: diag.Error,
 			Doc: "An environment has two recipes for one resource type, or a name refers to two different types " +
-				"or packs, and neither is closer in the directory tree. " +
+				"or packs, and [neither is nearer](commands.md#declarations-with-the-same-name). " +
 				"The definition to use is ambiguous.",
 			Causes: []error{workspace.ErrDuplicate, resourcetype.ErrDuplicate},
 		},
@@ -36,6 +36,13 @@ func init() {
 			Severity: diag.Error,
 			Doc:      "Radius rejects the manifest of a resource type, so no resource of the type can be deployed.",
 			Causes:   []error{resourcetype.ErrInvalid},
+		},
+		&Rule{
+			ID:       "misspelled-sensitive",
+			Severity: diag.Warning,
+			Doc: "A key in a manifest looks like a misspelling of `x-radius-sensitive`. " +
+				"Radius ignores the key, so it does not protect the property, and `render` shows its value.",
+			Causes: []error{resourcetype.ErrIgnoredExtension},
 		},
 		&Rule{
 			ID:       "undeclared-required",

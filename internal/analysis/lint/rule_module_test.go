@@ -34,7 +34,7 @@ func TestRecipeAgainstModule(t *testing.T) {
 		{outputs, "outputs: { host: text, secrets: open }", ""},
 		{outputs, "outputs: { host: 'h', secrets: { ...open } }", ""},
 		{outputs, "outputs: { ...open, size: 'h' }, parameters: {}", ""},
-		{outputs, "outputs: { host: 's', " + secrets + " }", "property-without-output host"},
+		{outputs, "outputs: { host: 's', " + secrets + " }", "sensitive-output host"},
 		{outputs, "outputs: { host: 'h', secrets: {} }", "property-without-output secrets"},
 		{outputs, "outputs: { ...open, other: 'h' }", "no-such-output-property other"},
 		{outputs, "outputs: { ...open, application: 'h' }", "no-such-output-property application"},

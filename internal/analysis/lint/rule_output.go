@@ -37,9 +37,15 @@ func init() {
 		&Rule{
 			ID:       "property-without-output",
 			Severity: diag.Warning,
-			Doc: "A recipe maps outputs, but none to a `readOnly` property, so that property stays empty. " +
-				"The rule also reports a sensitive output that is mapped to a property outside `secrets`.",
-			Run: inSequence(eachRecipe(checkUnmappedProperties), eachRecipe(checkSensitiveOutputs)),
+			Doc:      "A recipe maps outputs, but none to a `readOnly` property, so that property stays empty.",
+			Run:      eachRecipe(checkUnmappedProperties),
+		},
+		&Rule{
+			ID:       "sensitive-output",
+			Severity: diag.Warning,
+			Doc: "A sensitive output of a module is mapped to a property outside `secrets`. " +
+				"Radius treats the output as a secret, and does not set the property.",
+			Run: eachRecipe(checkSensitiveOutputs),
 		},
 	)
 }

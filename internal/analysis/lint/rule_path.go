@@ -13,7 +13,6 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/recipecontext"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
 // Rules about the paths that expressions read.
@@ -60,19 +59,27 @@ func checkPaths(pass *Pass, e *expression) {
 }
 
 func checkProviderPaths(pass *Pass, e *expression) {
-	providers := e.recipe.providers()
-	if !providers.IsObject() || e.template.fragment {
-		return
+	if !e.recipe.hasProviders() {
+		return // see checkMissingProviders
 	}
 
-	for _, path := range unconditionalPaths(e.Root) {
+	for _, path := range e.pathsWithoutProvider() {
+		pass.reportf(e.at(path.Span()), "The environment has no %s provider, so there is no %s.",
+			recipecontext.SectionOf(path.Text).Provider, path.Text)
+	}
+}
+
+// pathsWithoutProvider returns the paths that are read for every resource, and that need a cloud
+// provider that the environment lacks.
+func (e *expression) pathsWithoutProvider() []*paramresolver.Path {
+	if e.template.fragment {
+		return nil
+	}
+
+	return slices.DeleteFunc(unconditionalPaths(e.Root), func(path *paramresolver.Path) bool {
 		section := recipecontext.SectionOf(path.Text)
-
-		if section != nil && section.Provider != "" && value.IsNull(value.Lookup(providers.Value, section.Name)) {
-			pass.reportf(e.at(path.Span()), "The environment has no %s provider, so there is no %s.",
-				section.Provider, path.Text)
-		}
-	}
+		return section == nil || section.Provider == "" || !e.recipe.lacksProvider(section.Name)
+	})
 }
 
 // unconditionalPaths returns the paths that are read for every resource.

@@ -75,7 +75,7 @@ func checkTypesKnown(pass *Pass) {
 		reported[key] = true
 
 		d := pass.reportf(at, "No manifest describes this type, so %s.", describeUnchecked(resources[key]))
-		d.Advice, d.Suggestion = manifestAdvice(at.resourceType, known), similarType(at.resourceType, known)
+		d.Advice, d.Suggestion = manifestAdvice(at.resourceType), similarType(at.resourceType, known)
 	}
 
 	for _, r := range pass.recipes {
@@ -112,16 +112,16 @@ func describeUnchecked(resources int) string {
 	}
 }
 
-func manifestAdvice(resourceType string, known []string) string {
-	switch {
-	case !workspace.IsOfficialType(resourceType):
+func manifestAdvice(resourceType string) string {
+	// Radius's tooling puts the types that users create into this namespace.
+	isCustom := strings.HasPrefix(strings.ToLower(resourceType), "radius.resources/")
+
+	if isCustom || !workspace.IsOfficialType(resourceType) {
 		return "Correct its name, or pass its manifest too."
-	case slices.ContainsFunc(known, workspace.IsOfficialType):
-		return "Correct its name, or pass the revision of Radius's manifests that has it."
-	default:
-		return "Clone https://github.com/radius-project/resource-types-contrib, and pass its manifests " +
-			"(on the command line, with -types)."
 	}
+
+	return "Clone https://github.com/radius-project/resource-types-contrib at a revision that has the type, " +
+		"and pass its manifests (on the command line, with -types)."
 }
 
 func checkWrapped(pass *Pass, r *recipe) {

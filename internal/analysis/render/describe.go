@@ -10,6 +10,7 @@ import (
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/bicep/eval"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/module"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/resourcetype"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/workspace"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
@@ -59,6 +60,49 @@ func (d *deployment) noteHiddenChanges() {
 			}
 		}
 	}
+}
+
+// noteShadowed reports the types, environments and packs of the resources for which the files have a
+// different declaration with the same name.
+func (d *deployment) noteShadowed() {
+	var notes diag.Diagnostics
+
+	types, environments := map[*resourcetype.Type]bool{}, map[*workspace.Environment]bool{}
+	packs := map[*workspace.Pack]bool{}
+
+	for _, r := range d.resources {
+		if r.manifest != nil {
+			types[r.manifest] = true
+		}
+
+		if e := r.target.environment; e != nil && e.IsDeclared() {
+			environments[e] = true
+		}
+
+		if r.recipe != nil {
+			packs[r.recipe.Pack] = true
+		}
+	}
+
+	for t := range types {
+		if other := d.ws.Types.Other(t); other != nil {
+			notes = append(notes, workspace.ShadowNote(t.Name, t.Range, other.Range))
+		}
+	}
+
+	for e := range environments {
+		notes = append(notes, workspace.Shadowed(e, d.ws.EnvironmentsNamed(e.Name)))
+
+		for _, pack := range e.Packs {
+			packs[pack] = true
+		}
+	}
+
+	for pack := range packs {
+		notes = append(notes, workspace.Shadowed(pack, d.ws.PacksNamed(pack.Name)))
+	}
+
+	d.report(d.entrypoint.Owner, slices.DeleteFunc(notes, func(note *diag.Diagnostic) bool { return note == nil })...)
 }
 
 func isDeferredFor(v value.Value, reasons []error) bool {

@@ -4,9 +4,11 @@
 package render
 
 import (
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/bicep/eval"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/module"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
 // An Omission is something that was not checked, although it may well be correct.
@@ -56,6 +58,27 @@ func UntypedInputs(m *module.Module, parameters source.Node) []Omission {
 		if input := m.Input(name); input != nil && !input.KnowsTypeOf(parameter.Value) {
 			omissions = append(omissions, Omission{Kind: NoInputType, Name: name, Range: parameter.Key})
 		}
+	}
+
+	return omissions
+}
+
+// HiddenValues returns an omission for each parameter or output that the given parts of a resource
+// depend on, and that is hidden although it is not itself marked @secure().
+func HiddenValues(parts ...value.Value) []Omission {
+	var omissions []Omission
+
+	seen := map[diag.Range]bool{}
+
+	for _, reason := range reasonsIn(value.List(parts)) {
+		hidden, ok := reason.(*eval.SecureError) //nolint:errorlint // reasonsIn unwraps.
+		if !ok || hidden.Kind == eval.Secure || seen[hidden.Range] {
+			continue
+		}
+
+		seen[hidden.Range] = true
+		omissions = append(omissions,
+			Omission{Kind: NotEvaluated, Name: hidden.Range.File, Range: hidden.Range, Advice: hidden.Explain()})
 	}
 
 	return omissions

@@ -12,6 +12,7 @@ import (
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/bicep/eval"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/module"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/workspace"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
@@ -33,10 +34,9 @@ const (
 	errMayBeSensitive explanation = "The value may be sensitive. Pass the manifest of the type."
 )
 
-// explain returns the sentences that say why a value is not wholly known, and what to pass to
-// resolve it.
-func explain(root value.Value) string {
-	var sentences []string
+// reasonsIn returns the reasons why any part of a value is deferred or open.
+func reasonsIn(root value.Value) []error {
+	var reasons []error
 
 	for _, v := range value.Walk(root) {
 		reason := value.OpenReason(v)
@@ -44,16 +44,44 @@ func explain(root value.Value) string {
 			reason = deferred.Reason
 		}
 
-		for _, part := range value.Reasons(reason) {
-			if sentence := sentenceFor(part); sentence != "" {
-				sentences = append(sentences, sentence)
-			}
+		if reason != nil {
+			reasons = append(reasons, value.Reasons(reason)...)
+		}
+	}
+
+	return reasons
+}
+
+// explain returns the sentences that say why a value is not wholly known, and what to pass to
+// resolve it.
+func explain(v value.Value) string {
+	var sentences []string
+
+	for _, reason := range reasonsIn(v) {
+		if sentence := sentenceFor(reason); sentence != "" {
+			sentences = append(sentences, sentence)
 		}
 	}
 
 	slices.Sort(sentences)
 
 	return cmp.Or(strings.Join(slices.Compact(sentences), " "), "The value is unknown until deployment.")
+}
+
+// ExplainSource says why the source of a recipe is deferred and what to pass, or returns "" if it is
+// not deferred. Only the commands show this advice.
+func ExplainSource(recipe *workspace.Recipe) string {
+	address := recipe.Definition.Get("source").Value
+	if !value.IsDeferred(address) {
+		return ""
+	}
+
+	sentences := "The source is not known. " + explain(address)
+	if _, ok := errors.AsType[*eval.UnsetParameterError](value.FirstReason(address)); ok {
+		sentences += " Use -parameter, or a parameter file."
+	}
+
+	return sentences
 }
 
 // sentenceFor returns the sentence for a single reason, or "" if there is nothing specific to say.

@@ -104,6 +104,17 @@ func (r Registry) Tie(name, fromFile string) *diag.Diagnostic {
 	return nil
 }
 
+// Other returns a definition of a type that differs from t, or nil if there is none.
+func (r Registry) Other(t *Type) *Type {
+	for _, other := range r.byName[strings.ToLower(t.Name)] {
+		if Conflict(t, other) {
+			return other
+		}
+	}
+
+	return nil
+}
+
 // nearest returns the nearest definition of a type, and a different one that is equally near.
 // Either may be nil.
 func (r Registry) nearest(name, fromFile string) (first, rival *Type) {
@@ -125,7 +136,8 @@ func (r Registry) Names() []string { return r.names }
 
 func duplicateError(first, second *Type) *diag.Diagnostic {
 	d := diag.Errorf(ErrDuplicate, second.Range,
-		"The type is defined twice, with a different schema in %s. Remove one of the definitions.", first.Range)
+		"The type is defined twice, with a different schema in %s. "+
+			"Remove one of the definitions, or exclude one of the two files.", first.Range)
 	d.ResourceType = second.Name
 
 	return d

@@ -8,16 +8,8 @@ import (
 	"strings"
 )
 
-// stepUp is the distance to a parent directory. It exceeds the depth of any directory tree.
-const stepUp = 1 << 15
-
-// Distance measures how far the file named to is from the file named from. It is 0 within one
-// directory, and is meant only to be compared with other distances from the same file. Both names
-// must be the shortest paths from one directory.
-//
-// Everything below a directory is nearer than anything outside it, so that a project prefers its
-// own files to those of its neighbors. Below a directory, a shallower file is nearer.
-func Distance(from, to string) int {
+// distance returns the step of the search of [Nearest] that finds the file named to, counting from 0.
+func distance(from, to string) int {
 	up, down := directories(from), directories(to)
 
 	for len(up) > 0 && len(down) > 0 && up[0] == down[0] {
@@ -27,7 +19,9 @@ func Distance(from, to string) int {
 	// Each ".." in from is a step down on the way back, not a step up.
 	back, out := countParents(up), countParents(down)
 
-	return (len(up)-back+out)*stepUp + len(down) - out + back
+	levelsUp, levelsDown := len(up)-back+out, len(down)-out+back
+
+	return 2*levelsUp + min(1, levelsDown)
 }
 
 func countParents(elements []string) int {
@@ -42,8 +36,11 @@ func countParents(elements []string) int {
 	return count
 }
 
-// Nearest returns the candidates whose files have the least [Distance] from the file named from, in
-// their original order.
+// Nearest returns the candidates that a search from the file named from finds first, in their
+// original order. The search goes up from the directory of that file. In each directory, it takes two
+// steps: the files directly in it, and then everything below it, at any depth.
+//
+// All names must be the shortest paths from one directory.
 func Nearest[T any](from string, candidates []T, fileOf func(T) string) []T {
 	var (
 		nearest []T
@@ -51,12 +48,10 @@ func Nearest[T any](from string, candidates []T, fileOf func(T) string) []T {
 	)
 
 	for _, candidate := range candidates {
-		distance := Distance(from, fileOf(candidate))
-
-		switch {
-		case len(nearest) == 0 || distance < least:
-			nearest, least = []T{candidate}, distance
-		case distance == least:
+		switch d := distance(from, fileOf(candidate)); {
+		case len(nearest) == 0 || d < least:
+			nearest, least = []T{candidate}, d
+		case d == least:
 			nearest = append(nearest, candidate)
 		}
 	}

@@ -18,9 +18,9 @@ func TestNearest(t *testing.T) {
 		{"a/app", []string{"t", "a/b/t", "./a/t"}, []string{"./a/t"}},
 		{"a/app", []string{"t", "a/b/c/d/t"}, []string{"a/b/c/d/t"}},
 		{"a/app", []string{"ab/t", "t"}, []string{"t"}},
-		{"a/app", []string{"b/t", "c/d/t", "c/t"}, []string{"b/t", "c/t"}},
+		{"a/app", []string{"b/t", "c/d/t", "c/t"}, []string{"b/t", "c/d/t", "c/t"}},
 		{"app", []string{"../t", "a/b/t"}, []string{"a/b/t"}},
-		{"../app/app", []string{"t", "../other/t", "a/t"}, []string{"t", "../other/t"}},
+		{"../app/app", []string{"t", "../other/t", "a/t"}, []string{"t", "../other/t", "a/t"}},
 		{"../app", []string{"t", "../../t"}, []string{"t"}},
 		{"app", nil, nil},
 	}

@@ -17,6 +17,7 @@ func TestFormatOf(t *testing.T) {
 		{"A.BICEP", "", formatBicep},
 		{"a.bicepparam", "using 'a.bicep'", formatBicepParams},
 		{"", "param a string", formatBicep},
+		{"", "using 'a.bicep'", formatBicepParams},
 		{"a.yaml", "param a string", formatOther},
 		{"a.yaml", "namespace: Shop.Cart", formatOther},
 		{"a.yaml", "namespace: Shop.Cart\ntypes:\n  - Item", formatOther},

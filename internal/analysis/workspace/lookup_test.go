@@ -80,25 +80,6 @@ func TestWhatAnEnvironmentMayHave(t *testing.T) {
 	}
 }
 
-func TestBrokenFileBlocksOnlyTheLookupsThatMayNeedIt(t *testing.T) {
-	for name, broken := range (files{
-		"syntax.bicep": "var = 'Radius.Core/recipePacks'", "condition.bicep": when("nope", packWith("")),
-		"name.bicep": strings.Replace(packWith(""), "'shared'", "nope", 1),
-		"a.json":     `{"type" "Radius.Core/recipePacks"}`,
-	}) {
-		ws := loadFiles(t, files{
-			"a/pack.bicep": packWith(""), "b/" + name: broken,
-			"a/env.bicep": environmentWith("recipePacks: ['shared']"),
-			"b/env.bicep": environmentWith("recipePacks: ['shared']"),
-			"c/env.bicep": environmentWith("recipePacks: ['other']"),
-		}, workspace.Options{})
-
-		for i, want := range []bool{false, true, true} {
-			expect(t, broken+ws.Environments[i].Range.File, ws.Environments[i].Owner.IsBlocked(), want)
-		}
-	}
-}
-
 func TestDeferredOverridesMayReplaceParameters(t *testing.T) {
 	for overrides, want := range map[string]bool{
 		"p": true, "{ ...p }": true, "{ 'A.B/c': {}, ...p }": true, "{ ...p, 'A.B/c': {} }": false, "{}": false,

@@ -13,7 +13,8 @@ import (
 
 // attachModules sets the module of each recipe, and reports each of the given modules that has no
 // effect or is in the wrong language.
-func (l *loader) attachModules(options Options) {
+func (l *loader) attachModules() {
+	options := l.options
 	isUsed := map[string]bool{}
 
 	var sources []string
@@ -31,8 +32,8 @@ func (l *loader) attachModules(options Options) {
 		}
 	}
 
-	if len(l.unreadable[PackType]) > 0 {
-		return // any module may be for such a pack
+	if len(l.Unreadable) > 0 {
+		return // any module may be for a pack that cannot be read
 	}
 
 	for _, address := range slices.Sorted(maps.Keys(options.Modules)) {

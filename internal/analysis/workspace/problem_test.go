@@ -97,7 +97,7 @@ func TestProblemsOfDeclarations(t *testing.T) {
 			edit("preview", "PREVIEW"), edit("'prod'", "blank"), edit("'prod'", "open.name"),
 			edit("'prod'", "'"+strings.Repeat("a", 63)+"'"), loop("100"),
 			when("false", coreResource("applications", "a_b", "")), when("false", edit("'prod'", "''")),
-			env("recipePacks: open.packs, simulated: true"), pack + env("recipePacks: [shared.id, 'SHARED', 'other']"),
+			env("recipePacks: [open.pack], simulated: true"), pack + env("recipePacks: [shared.id, 'SHARED', 'other']"),
 			env("recipeParameters: { 'A.B/c': { a: mystery('{{context.resource.name}}') } }"),
 			packWith("parameters: { a: mystery() ? '{{context.resource.name}}' : 'b' }"),
 			pack + "resource r 'Radios.Core/environments@1' = { name: 'r' }",

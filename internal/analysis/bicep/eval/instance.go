@@ -352,7 +352,7 @@ func (e *Evaluator) Outputs() source.Node {
 
 	outputs := source.NewObject()
 	for _, output := range syntax.DeclsOf[*syntax.Output](e.file) {
-		secrecy := e.secrecyOf(output.Symbol(), output.Decorators, output.Type)
+		secrecy := e.secrecyOf(output, output.Decorators, output.Type)
 		outputs.Fields[output.Symbol()] = e.hide(e.Eval(output.Value), secrecy, value.Deferred{})
 	}
 

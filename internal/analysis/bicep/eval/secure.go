@@ -8,6 +8,7 @@ import (
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/bicep/syntax"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
@@ -16,61 +17,98 @@ import (
 
 // A SecureError is the reason for hiding a parameter or an output.
 type SecureError struct {
-	Name string
+	// Name and Range are those of the declaration.
+	Name  string
+	Range diag.Range
 
-	// UnknownType reports whether nothing is marked @secure(), but a part of the type is not known.
-	UnknownType bool
+	Kind Secrecy
 }
+
+// Secrecy says why a value is hidden.
+type Secrecy int
+
+// The reasons. Of several, the first applies.
+const (
+	Secure       Secrecy = iota // the value itself is marked @secure()
+	SecureMember                // a property or an item of its type is
+	UnknownType                 // a part of its type is not known
+)
 
 // Error implements the error interface.
 func (e *SecureError) Error() string { return e.Name + " is hidden" }
 
 // Explain returns the reason as a sentence.
 func (e *SecureError) Explain() string {
-	if e.UnknownType {
+	switch e.Kind {
+	case UnknownType:
 		return fmt.Sprintf("The type of %q is not known and may be secure, so its value is hidden. "+
 			"If the type is imported, pass the file that declares it.", e.Name)
+	case SecureMember:
+		return fmt.Sprintf("A member of %q is secure, so all of its value is hidden. "+
+			"Pass the secret in a separate parameter.", e.Name)
+	default:
+		return fmt.Sprintf("%q is secure, so its value is hidden.", e.Name)
 	}
-
-	return fmt.Sprintf("%q is secure, so its value is hidden.", e.Name)
 }
 
 // Unwrap returns [ErrOpaque] if the user has no reason to expect that the value is hidden.
 func (e *SecureError) Unwrap() error {
-	if e.UnknownType {
+	if e.Kind == UnknownType {
 		return ErrOpaque
 	}
 
 	return nil
 }
 
-// secrecyOf returns the reason for hiding a value with the given name and declaration, or nil.
-func (e *Evaluator) secrecyOf(name string, decorators syntax.Decorators, declared syntax.Type) *SecureError {
+// secrecyOf returns the reason for hiding the value of a parameter or an output, or nil.
+func (e *Evaluator) secrecyOf(decl syntax.Decl, decorators syntax.Decorators, declared syntax.Type) *SecureError {
 	w := &secrecyWalker{visited: map[*syntax.TypeDecl]bool{}}
-	w.walkMembers(e, syntax.TypeMember{Decorators: decorators, Type: declared})
+	w.walkDecorated(e, decorators, declared)
 
-	if !w.secure && !w.unknown {
+	reason := &SecureError{Name: decl.Symbol(), Range: decl.Range()}
+
+	switch {
+	case w.secure:
+		reason.Kind = Secure
+	case w.secureMember:
+		reason.Kind = SecureMember
+	case w.unknown:
+		reason.Kind = UnknownType
+	default:
 		return nil
 	}
 
-	return &SecureError{Name: name, UnknownType: !w.secure}
+	return reason
 }
 
 func (e *Evaluator) paramSecrecy(param *syntax.Param) *SecureError {
-	return e.secrecyOf(param.Symbol(), param.Decorators, param.Type)
+	return e.secrecyOf(param, param.Decorators, param.Type)
 }
 
 // A secrecyWalker visits all parts of a type. It reads the syntax rather than the schema, which
 // leaves out what it cannot validate. Its methods take the evaluator of the file that has the type.
 type secrecyWalker struct {
-	visited         map[*syntax.TypeDecl]bool
-	secure, unknown bool
+	visited map[*syntax.TypeDecl]bool
+	nesting int // the number of objects and arrays around the current type
+
+	secure, secureMember, unknown bool
+}
+
+func (w *secrecyWalker) walkDecorated(e *Evaluator, decorators syntax.Decorators, t syntax.Type) {
+	if decorators.Find("secure") != nil {
+		w.secure = w.secure || w.nesting == 0
+		w.secureMember = w.secureMember || w.nesting > 0
+	}
+
+	w.walk(e, t)
 }
 
 func (w *secrecyWalker) walkMembers(e *Evaluator, members ...syntax.TypeMember) {
+	w.nesting++
+	defer func() { w.nesting-- }()
+
 	for _, member := range members {
-		w.secure = w.secure || member.Decorators.Find("secure") != nil
-		w.walk(e, member.Type)
+		w.walkDecorated(e, member.Decorators, member.Type)
 	}
 }
 
@@ -97,7 +135,7 @@ func (w *secrecyWalker) walk(e *Evaluator, t syntax.Type) {
 	case *syntax.NullableType:
 		w.walk(e, t.Base)
 	case *syntax.ArrayType:
-		w.walk(e, t.Item)
+		w.walkMembers(e, syntax.TypeMember{Type: t.Item})
 	case *syntax.TupleType:
 		w.walkMembers(e, t.Items...)
 	case *syntax.ObjectType:
@@ -141,7 +179,7 @@ func (w *secrecyWalker) walkDecl(e *Evaluator, decl syntax.Decl) {
 
 	if ok && !w.visited[alias] {
 		w.visited[alias] = true
-		w.walkMembers(e, syntax.TypeMember{Decorators: alias.Decorators, Type: alias.Type})
+		w.walkDecorated(e, alias.Decorators, alias.Type)
 	}
 }
 

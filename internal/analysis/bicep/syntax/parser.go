@@ -69,16 +69,20 @@ func Parse(src *source.File) *File {
 	return p.file
 }
 
-// StartsWithStatement reports whether the first token of a file can start a statement. It tells
-// Bicep from prose that merely quotes some.
-func StartsWithStatement(src *source.File) bool {
+// FirstKeyword returns the keyword of the Bicep statement that a file starts with, or "" if it starts
+// with anything else. For a decorator, it returns "@".
+func FirstKeyword(src *source.File) string {
 	l := &lexer{file: src}
 	l.skipTrivia()
 
 	start := l.offset
 	l.scan()
 
-	return slices.Contains(statementKeywords, src.Text[start:l.offset])
+	if word := src.Text[start:l.offset]; slices.Contains(statementKeywords, word) {
+		return word
+	}
+
+	return ""
 }
 
 // statementKeywords lists the tokens that a statement commonly starts with.

@@ -136,15 +136,15 @@ func TestParseDirectives(t *testing.T) {
 	}
 }
 
-func TestStartsWithStatement(t *testing.T) {
-	for code, want := range map[string]bool{
-		"// A comment.\nparam a int": true,
-		"@secure()\nparam a string":  true,
-		"For example:\nparam a int":  false,
-		"":                           false,
+func TestFirstKeyword(t *testing.T) {
+	for code, want := range map[string]string{
+		"// A comment.\nparam a int": "param",
+		"@secure()\nparam a string":  "@",
+		"For example:\nparam a int":  "",
+		"":                           "",
 	} {
-		if got := syntax.StartsWithStatement(source.NewFile("", code)); got != want {
-			t.Errorf("StartsWithStatement(%q) = %t, want %t", code, got, want)
+		if got := syntax.FirstKeyword(source.NewFile("", code)); got != want {
+			t.Errorf("FirstKeyword(%q) = %q, want %q", code, got, want)
 		}
 	}
 }

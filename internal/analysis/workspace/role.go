@@ -1,0 +1,150 @@
+// Copyright (c) The paramresolver Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package workspace
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/bicep/syntax"
+)
+
+// This file implements the convention "What a Bicep file is".
+
+// A role says what a Bicep file is for.
+type role int
+
+const (
+	roleIgnored     role = iota // it has nothing to do with Radius
+	rolePlatform                // it sets up the environments that applications are deployed to
+	roleApplication             // it is deployed to an environment
+)
+
+// roleOf returns the role of a file together with its local modules. It depends only on their syntax
+// and on the manifests, so it is known before anything is evaluated.
+func (l *loader) roleOf(file *syntax.File) role {
+	files := l.withModules(file)
+
+	switch {
+	case anyDeploys(files, ApplicationType):
+		return roleApplication
+	case anyDeploys(files, PackType, EnvironmentType, legacyEnvironmentType):
+		return rolePlatform
+	case slices.ContainsFunc(files, l.mayHaveResources):
+		return roleApplication
+	case anyDeclares(files, IsCoreType): // such as the settings of an environment
+		return rolePlatform
+	default:
+		return roleIgnored
+	}
+}
+
+// mayHaveResources reports whether a file declares a resource of Radius outside Radius.Core, or may
+// hide one in a module or behind a syntax error.
+func (l *loader) mayHaveResources(file *syntax.File) bool {
+	// Azure has types of other vendors too, but they need no extension.
+	hasCustomTypes := file.HasExtension || l.named[file.Source.Name] || declares(file, IsOfficialType)
+
+	isResource := func(resourceType string) bool {
+		isCustom := hasCustomTypes && !isForeignName(resourceType)
+		return !IsCoreType(resourceType) && (isCustom || IsOfficialType(resourceType) || l.Types.Has(resourceType))
+	}
+
+	return declares(file, isResource) || l.mayDelegate(file) || l.isBrokenRadiusFile(file)
+}
+
+// mayDelegate reports whether a file may deploy resources of Radius through a module that cannot be
+// read.
+func (l *loader) mayDelegate(file *syntax.File) bool {
+	modules := slices.DeleteFunc(syntax.DeclsOf[*syntax.Module](file), isPublicAzureModule)
+	if len(modules) == len(l.modulesOf(file)) {
+		return false
+	}
+
+	_, hasExtension := file.Lookup("radius").(*syntax.Opaque)
+
+	// rad deploy supplies this parameter, so it needs no default.
+	environment, _ := file.Lookup("environment").(*syntax.Param)
+	takesEnvironment := environment != nil && environment.Default == nil
+	hasOnlyModules := len(syntax.DeclsOf[*syntax.Resource](file)) == 0
+
+	return hasExtension || declares(file, IsOfficialType) || takesEnvironment && hasOnlyModules
+}
+
+func isPublicAzureModule(m *syntax.Module) bool {
+	return strings.HasPrefix(m.Path.Text, "br/public:") || strings.HasPrefix(m.Path.Text, "br:mcr.microsoft.com/")
+}
+
+var (
+	radiusWord = regexp.MustCompile(`(?i)\bradius\b`)
+	typeName   = regexp.MustCompile(`\w+\.\w+/\w+`)
+)
+
+// isBrokenRadiusFile reports whether a file has a syntax error, and mentions Radius or a type that
+// has a manifest.
+func (l *loader) isBrokenRadiusFile(file *syntax.File) bool {
+	if len(file.Errors) == 0 {
+		return false
+	}
+
+	text := file.Source.Text
+
+	return radiusWord.MatchString(text) || slices.ContainsFunc(typeName.FindAllString(text, -1), l.Types.Has)
+}
+
+// declares reports whether a file declares a resource whose type satisfies match. A resource that
+// exists already or has a syntax error counts too.
+func declares(file *syntax.File, match func(resourceType string) bool) bool {
+	return slices.ContainsFunc(file.Decls, func(decl syntax.Decl) bool {
+		switch decl := decl.(type) {
+		case *syntax.Resource:
+			return match(decl.Type.Name)
+		case *syntax.BadDecl:
+			return match(decl.Type.Name)
+		default:
+			return false
+		}
+	})
+}
+
+// anyDeclares reports whether any of the files [declares] a matching resource.
+func anyDeclares(files []*syntax.File, match func(resourceType string) bool) bool {
+	return slices.ContainsFunc(files, func(file *syntax.File) bool { return declares(file, match) })
+}
+
+// anyDeploys reports whether any of the files creates a resource of one of the given types.
+func anyDeploys(files []*syntax.File, resourceTypes ...string) bool {
+	for _, file := range files {
+		for _, resource := range syntax.DeclsOf[*syntax.Resource](file) {
+			isType := func(name string) bool { return strings.EqualFold(resource.Type.Name, name) }
+			if !resource.Existing && slices.ContainsFunc(resourceTypes, isType) {
+				return true
+			}
+		}
+	}
+
+	return false
+}
+
+// findNamedApplications sets [Workspace.NamedApplications], given all Bicep files and their
+// parameter files. An ignored file counts too: if the user takes it for an application, no sample
+// must be shown in its place.
+func (l *loader) findNamedApplications(files []*syntax.File, parameters map[*syntax.File][]parameterFile) {
+	for _, file := range files {
+		isNamed := l.named[file.Source.Name] || len(l.namedAmong(parameters[file])) > 0
+		if isNamed && l.roleOf(file) != rolePlatform {
+			l.NamedApplications = append(l.NamedApplications, file.Source.Name)
+		}
+	}
+}
+
+// Applications returns the entrypoints to render: those that have resources or, if
+// [Workspace.NamedApplications] is not empty, only those of them that the user named.
+func (w *Workspace) Applications() []*Entrypoint {
+	return slices.DeleteFunc(slices.Clone(w.Entrypoints), func(e *Entrypoint) bool {
+		isNamed := w.named[e.File.Source.Name] || w.named[e.ParameterFile]
+		return !e.HasResources || len(w.NamedApplications) > 0 && !isNamed
+	})
+}
