@@ -87,4 +87,4 @@ jobs:
         with:
           tofu_version: ${{ matrix.version }}
           tofu_wrapper: false
-      - run: TF_ACC_TERRAFORM_PATH=$(command -v ${{ matrix.cli }}) go test . ./internal/provider
+      - run: TF_ACC_TERRAFORM_PATH=$(command -v ${{ matrix.cli }}) go test ./internal/e2e ./internal/provider

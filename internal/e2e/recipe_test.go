@@ -1,23 +1,18 @@
 // Copyright (c) The paramresolver Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package main_test
+package e2e_test
 
 import (
 	"encoding/json"
 	"path/filepath"
 	"regexp"
-	"strings"
 	"testing"
 )
 
 // These tests run the example of the guide "Use the provider in a Radius recipe" as Radius does.
 
-const (
-	recipeExample = "examples/radius-recipe"
-	secret        = "Zq9-canary"
-	idPrefix      = "/planes/radius/local/resourcegroups/shop/providers/"
-)
+const idPrefix = "/planes/radius/local/resourcegroups/shop/providers/"
 
 type object = map[string]any
 
@@ -55,11 +50,12 @@ func radiusContext(resource object) object {
 	}
 }
 
-var packParameter = regexp.MustCompile(`(?m)^ {10}(\w+): '(.*)'$`)
+// packParameter matches a parameter of the example, each of which has an expression.
+var packParameter = regexp.MustCompile(`(\w+): '(.*\{\{.*)'`)
 
-// runRecipe writes the configuration that Radius generates for the pack in dir, and runs a command.
-// It fails the test if the output, which Radius logs, has the secret.
-func (r runner) runRecipe(t *testing.T, dir, command string, context object) (string, error) {
+// runRecipe writes the configuration that Radius generates for the pack in dir, and runs a
+// subcommand.
+func (r runner) runRecipe(t *testing.T, dir, subcommand string, context object) (string, error) {
 	t.Helper()
 
 	call := object{"source": "./modules/service"}
@@ -88,26 +84,23 @@ func (r runner) runRecipe(t *testing.T, dir, command string, context object) (st
 	write()
 	r.mustRun(t, dir, "init")
 
-	output, err := r.run(t, dir, command)
-	if strings.Contains(output, secret) {
-		t.Errorf("%s prints the secret:\n%s", command, output)
-	}
-
-	return output, err
+	return r.run(t, dir, subcommand)
 }
 
-func (r runner) mustRunRecipe(t *testing.T, dir, command string, context object) string {
+func (r runner) mustRunRecipe(t *testing.T, dir, subcommand string, context object) string {
 	t.Helper()
 
-	output, err := r.runRecipe(t, dir, command, context)
+	output, err := r.runRecipe(t, dir, subcommand, context)
 	if err != nil {
-		t.Fatalf("%s: %v\n%s", command, err, output)
+		t.Fatalf("%s: %v\n%s", subcommand, err, output)
 	}
 
 	return output
 }
 
 func TestRecipeFromCreateToDelete(t *testing.T) {
+	t.Parallel()
+
 	r, dir := newRunner(t), copyExample(t, recipeExample)
 
 	checkContains(t, r.mustRun(t, dir, "check"), "0 errors, 0 warnings")
@@ -124,6 +117,8 @@ func TestRecipeFromCreateToDelete(t *testing.T) {
 }
 
 func TestRecipeRequiresItsConnection(t *testing.T) {
+	t.Parallel()
+
 	r, dir := newRunner(t), copyExample(t, recipeExample)
 
 	output, err := r.runRecipe(t, dir, "apply", radiusContext(object{"properties": object{"size": "S"}}))
@@ -136,6 +131,8 @@ func TestRecipeRequiresItsConnection(t *testing.T) {
 
 // Radius applies defaults only when it saves a resource, so an older one lacks a new property.
 func TestRecipeGuardFreesOlderResource(t *testing.T) {
+	t.Parallel()
+
 	const tier = "context.resource.properties.tier"
 
 	r, dir := newRunner(t), copyExample(t, recipeExample)
@@ -157,6 +154,8 @@ func TestRecipeGuardFreesOlderResource(t *testing.T) {
 
 // Each of these mistakes deploys, and fails the delete until it is corrected.
 func TestRecipeMistakesFailTheDelete(t *testing.T) {
+	t.Parallel()
+
 	tests := map[string]struct{ file, correct, mistaken, failure, finding string }{
 		"unguarded connection": {
 			file: "pack.bicep", correct: `{{context.resource.connections.database.name == null ? "" : `,
@@ -179,6 +178,8 @@ func TestRecipeMistakesFailTheDelete(t *testing.T) {
 
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+
 			dir := copyExample(t, recipeExample)
 			replaceInFile(t, filepath.Join(dir, test.file), test.correct, test.mistaken)
 

@@ -1,7 +1,7 @@
 // Copyright (c) The paramresolver Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package main_test
+package e2e_test
 
 import (
 	"fmt"
@@ -10,7 +10,8 @@ import (
 	"testing"
 )
 
-// These tests call the module of the guide "Drive a module" as its users would.
+// These tests call the module of the guide "Drive a module" as its users would. Each of them
+// also fails if any output has the secret; see [runner.run].
 
 // serviceCaller is a root module with a sensitive variable and a generated password. It takes the
 // version of that password, and the remaining arguments of the module.
@@ -34,19 +35,13 @@ module "services" {
 }
 `
 
-// callServices runs a command on a caller of the module. It fails the test if the output has the
-// secret.
-func (r runner) callServices(t *testing.T, dir, command string, version int, arguments string) (string, error) {
+// callServices runs a subcommand on a caller of the module.
+func (r runner) callServices(t *testing.T, dir, subcommand string, version int, arguments string) (string, error) {
 	t.Helper()
 
 	writeFile(t, filepath.Join(dir, "main.tf"), fmt.Sprintf(serviceCaller, version, arguments))
 
-	output, err := r.run(t, dir, command)
-	if strings.Contains(output, secret) {
-		t.Errorf("%s prints the secret:\n%s", command, output)
-	}
-
-	return output, err
+	return r.run(t, dir, subcommand)
 }
 
 func (r runner) applyServices(t *testing.T, dir string, version int, arguments string) string {
@@ -65,6 +60,8 @@ func (r runner) applyServices(t *testing.T, dir string, version int, arguments s
 var passwords = map[string]string{"known": `"a"`, "generated": "local.generated"}
 
 func TestModuleKeepsSettingThatGainsSecret(t *testing.T) {
+	t.Parallel()
+
 	const arguments = `
   services          = { web = { size = "S" } }
   database_host     = "orders.example.com"
@@ -83,10 +80,14 @@ func TestModuleKeepsSettingThatGainsSecret(t *testing.T) {
 }
 
 func TestModuleHidesSensitiveVariables(t *testing.T) {
+	t.Parallel()
+
 	r := newRunner(t)
 
 	for name, password := range passwords {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+
 			dir := r.prepare(t, "examples/drive-a-module")
 
 			arguments := `
@@ -115,6 +116,8 @@ func TestModuleHidesSensitiveVariables(t *testing.T) {
 }
 
 func TestModuleHidesSensitiveCollections(t *testing.T) {
+	t.Parallel()
+
 	r := newRunner(t)
 
 	for name, arguments := range map[string]string{
@@ -126,6 +129,8 @@ func TestModuleHidesSensitiveCollections(t *testing.T) {
   parameters = { name = "web", size = "{{context.resource.properties.size}}" }`,
 	} {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+
 			r.applyServices(t, r.prepare(t, "examples/drive-a-module"), 1, arguments+`
   database_host     = "orders.example.com"
   database_password = "a"`)
@@ -134,6 +139,8 @@ func TestModuleHidesSensitiveCollections(t *testing.T) {
 }
 
 func TestModuleRejectsBrokenRuleInFirstPlan(t *testing.T) {
+	t.Parallel()
+
 	const arguments = `
   services          = { web = { size = "S" } }
   database_host     = "orders.example.com"
@@ -159,10 +166,14 @@ func TestModuleRejectsBrokenRuleInFirstPlan(t *testing.T) {
 }
 
 func TestModuleHidesSecretInBrokenRule(t *testing.T) {
+	t.Parallel()
+
 	r := newRunner(t)
 
 	for name, password := range passwords {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+
 			output, _ := r.callServices(t, r.prepare(t, "examples/drive-a-module"), "apply", 1, `
   services          = { web = { size = "S" } }
   database_host     = "orders.example.com"
@@ -175,6 +186,8 @@ func TestModuleHidesSecretInBrokenRule(t *testing.T) {
 }
 
 func TestModuleSurvivesRotatedPassword(t *testing.T) {
+	t.Parallel()
+
 	const arguments = `
   services          = { web = { size = "S" } }
   database_host     = "orders.example.com"
@@ -197,6 +210,8 @@ func TestModuleSurvivesRotatedPassword(t *testing.T) {
 }
 
 func TestModuleLeavesStrictToCaller(t *testing.T) {
+	t.Parallel()
+
 	r := newRunner(t)
 	dir := r.prepare(t, "examples/drive-a-module")
 
@@ -207,4 +222,11 @@ func TestModuleLeavesStrictToCaller(t *testing.T) {
 
 	replaceInFile(t, filepath.Join(dir, "main.tf"), "strict     = true", "")
 	checkContains(t, r.mustRun(t, dir, "plan"), "Warning: Possible mistake in parameter chart")
+}
+
+func TestSecretsGuideShowsTheLineOfTheModule(t *testing.T) {
+	const line = "for k in keys(var.parameters) : k => try(result.resolved[k], result.sensitive_resolved[k])"
+
+	checkContains(t, readFile(t, "examples/drive-a-module/modules/services/main.tf"), line)
+	checkContains(t, readFile(t, "docs/guides/secrets.md"), line)
 }

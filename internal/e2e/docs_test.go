@@ -1,7 +1,7 @@
 // Copyright (c) The paramresolver Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package main_test
+package e2e_test
 
 import (
 	"os"
@@ -112,33 +112,4 @@ func pages(t *testing.T) []string {
 	t.Helper()
 
 	return glob(t, "*.md", "docs/*.md", "docs/*/*.md")
-}
-
-// glob returns the files that match the patterns, each of which must match one.
-func glob(t *testing.T, patterns ...string) []string {
-	t.Helper()
-
-	var paths []string
-
-	for _, pattern := range patterns {
-		matches, err := filepath.Glob(pattern)
-		if len(matches) == 0 {
-			t.Fatalf("no file matches %s (error: %v)", pattern, err)
-		}
-
-		paths = append(paths, matches...)
-	}
-
-	return paths
-}
-
-func readFile(t *testing.T, path string) string {
-	t.Helper()
-
-	contents, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	return string(contents)
 }

@@ -1,7 +1,7 @@
 // Copyright (c) The paramresolver Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package main_test
+package e2e_test
 
 import (
 	"fmt"
@@ -19,16 +19,33 @@ import (
 // These tests run the shell commands, the workflows and the hook of the guides as they are written.
 // Git finds the repositories of testdata/guides.txtar in place of those on GitHub.
 
-// A workstation is a clone of a repository, on a machine that has the provider and Terraform.
+// A workstation is a working directory on a machine that has the provider and Terraform.
 type workstation struct {
 	dir string
 	env []string
 }
 
-func (r runner) newWorkstation(t *testing.T, repository string) workstation {
+func (r runner) newWorkstation(t *testing.T) workstation {
 	t.Helper()
 
-	archive, err := txtar.ParseFile("testdata/guides.txtar")
+	home := t.TempDir()
+	if err := os.Symlink(r.Path, filepath.Join(home, "terraform")); err != nil {
+		t.Fatal(err)
+	}
+
+	return workstation{dir: home, env: []string{
+		"HOME=" + home,
+		"PATH=" + strings.Join([]string{bin, home, os.Getenv("PATH")}, string(os.PathListSeparator)),
+		"TF_CLI_CONFIG_FILE=" + filepath.Join(bin, "dev.tfrc"),
+		"CHECKPOINT_DISABLE=1",
+	}}
+}
+
+// clone returns a workstation in a clone of a repository.
+func (r runner) clone(t *testing.T, repository string) workstation {
+	t.Helper()
+
+	archive, err := txtar.ParseFile(testdata + "guides.txtar")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -38,29 +55,18 @@ func (r runner) newWorkstation(t *testing.T, repository string) workstation {
 		t.Fatal(err)
 	}
 
-	home := t.TempDir()
-	if err := os.CopyFS(filepath.Join(home, "github"), files); err != nil {
+	w := r.newWorkstation(t)
+	if err := os.CopyFS(filepath.Join(w.dir, "github"), files); err != nil {
 		t.Fatal(err)
 	}
 
-	if err := os.Symlink(r.Path, filepath.Join(home, "terraform")); err != nil {
-		t.Fatal(err)
-	}
-
-	writeFile(t, filepath.Join(home, ".gitconfig"), fmt.Sprintf(
+	writeFile(t, filepath.Join(w.dir, ".gitconfig"), fmt.Sprintf(
 		"[url %q]\ninsteadOf = https://github.com/\n[user]\nname = a\nemail = a@example.com\n",
-		"file://"+home+"/github/"))
-
-	w := workstation{dir: home, env: []string{
-		"HOME=" + home,
-		"PATH=" + strings.Join([]string{r.bin, home, os.Getenv("PATH")}, string(os.PathListSeparator)),
-		"TF_CLI_CONFIG_FILE=" + filepath.Join(r.bin, "dev.tfrc"),
-		"CHECKPOINT_DISABLE=1",
-	}}
+		"file://"+w.dir+"/github/"))
 
 	w.mustRun(t, `for dir in github/*/*; do (cd "$dir" && git init -q && git add . && git commit -qm first); done
 git clone -q https://github.com/`+repository+" work")
-	w.dir = filepath.Join(home, "work")
+	w.dir = filepath.Join(w.dir, "work")
 
 	return w
 }
@@ -158,9 +164,11 @@ func workflowScript(t *testing.T, text string) string {
 const rejectedByModule = `rejected by the module: "At most 14 days."`
 
 func TestGuideTestARecipePack(t *testing.T) {
+	t.Parallel()
+
 	const guide = "test-a-recipe-pack"
 
-	w := newRunner(t).newWorkstation(t, "acme/platform")
+	w := newRunner(t).clone(t, "acme/platform")
 	commands, settings := blocksOf(t, guide, "shell", 4), blocksOf(t, guide, "yaml", 2)
 
 	checkContains(t, w.mustRun(t, commands[0]), "0 errors", "Not checked: the module")
@@ -197,9 +205,11 @@ func TestGuideTestARecipePack(t *testing.T) {
 }
 
 func TestGuidePreviewAnApplication(t *testing.T) {
+	t.Parallel()
+
 	const guide = "preview-an-application"
 
-	w := newRunner(t).newWorkstation(t, "acme/shop")
+	w := newRunner(t).clone(t, "acme/shop")
 	commands := blocksOf(t, guide, "shell", 4)
 	withTypes, withPlatform, withOfficialPack, compare := commands[0], commands[1], commands[2], commands[3]
 
@@ -221,7 +231,9 @@ func TestGuidePreviewAnApplication(t *testing.T) {
 }
 
 func TestGuideCommands(t *testing.T) {
-	w := newRunner(t).newWorkstation(t, "acme/shop")
+	t.Parallel()
+
+	w := newRunner(t).clone(t, "acme/shop")
 	w.mustRun(t, `git clone -q https://github.com/radius-project/resource-types-contrib .radius-types
 git clone -q https://github.com/acme/platform .platform`)
 
@@ -237,8 +249,36 @@ git clone -q https://github.com/acme/platform .platform`)
 }
 
 func TestGuideRadiusRecipe(t *testing.T) {
-	w := newRunner(t).newWorkstation(t, "acme/shop")
+	t.Parallel()
+
+	w := newRunner(t).newWorkstation(t)
 	w.dir = copyExample(t, recipeExample)
 
 	checkContains(t, w.mustRun(t, "rm .paramresolver.yaml\n"+blocksOf(t, "radius-recipe", "shell", 1)[0]), "0 warnings")
+}
+
+// The guides say how to accept a module from a registry in the last step of their workflows.
+func TestGuidesAcceptOneKindOfOmission(t *testing.T) {
+	t.Parallel()
+
+	const (
+		filter = `jq -e 'all(.not_checked[]; .kind == "remote")'`
+		check  = binary + " check -format json | "
+	)
+
+	for _, guide := range []string{"test-a-recipe-pack", "preview-an-application"} {
+		checkContains(t, readFile(t, "docs/guides/"+guide+".md"), filter)
+	}
+
+	if _, err := exec.LookPath("jq"); err != nil {
+		t.Skip("This needs jq.")
+	}
+
+	w := newRunner(t).newWorkstation(t)
+	w.dir = copyExample(t, recipeExample)
+
+	writeFile(t, filepath.Join(w.dir, "app.bicep"), "extension radius\nmodule m 'br:example.com/m:1' = { params: {} }")
+	w.mustFail(t, check+`grep -F '"not_checked": []'`, "Not checked: the resources of the Bicep module")
+	w.mustRun(t, check+filter)
+	w.mustFail(t, "rm .paramresolver.yaml\n"+check+filter, "Not checked: the module")
 }
