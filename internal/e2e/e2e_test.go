@@ -133,6 +133,63 @@ func (r runner) prepare(t *testing.T, example string) string {
 	return dir
 }
 
+// A workstation is a working directory on a machine that has the provider and Terraform.
+type workstation struct {
+	dir string
+	env []string
+}
+
+func (r runner) newWorkstation(t *testing.T) workstation {
+	t.Helper()
+
+	home := t.TempDir()
+	if err := os.Symlink(r.Path, filepath.Join(home, "terraform")); err != nil {
+		t.Fatal(err)
+	}
+
+	return workstation{dir: home, env: []string{
+		"HOME=" + home,
+		"PATH=" + strings.Join([]string{bin, home, os.Getenv("PATH")}, string(os.PathListSeparator)),
+		"TF_CLI_CONFIG_FILE=" + filepath.Join(bin, "dev.tfrc"),
+		"CHECKPOINT_DISABLE=1",
+	}}
+}
+
+// run runs a script as GitHub Actions does, and returns its output.
+func (w workstation) run(t *testing.T, script string) (string, error) {
+	t.Helper()
+
+	cmd := exec.CommandContext(t.Context(), "bash", "-eo", "pipefail", "-c", script)
+	cmd.Dir, cmd.Env = w.dir, w.env
+
+	output, err := cmd.CombinedOutput()
+
+	return string(output), err
+}
+
+func (w workstation) mustRun(t *testing.T, script string) string {
+	t.Helper()
+
+	output, err := w.run(t, script)
+	if err != nil {
+		t.Fatalf("%s: %v\n%s", script, err, output)
+	}
+
+	return output
+}
+
+// mustFail runs a script that is meant to fail with the given message.
+func (w workstation) mustFail(t *testing.T, script, message string) {
+	t.Helper()
+
+	output, err := w.run(t, script)
+	if err == nil {
+		t.Errorf("%s succeeds:\n%s", script, output)
+	}
+
+	checkContains(t, output, message)
+}
+
 // checkContains reports each of the wanted strings that the output lacks. In the output, any
 // whitespace counts as one space.
 func checkContains(t *testing.T, output string, wanted ...string) {

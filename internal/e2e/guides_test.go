@@ -19,28 +19,6 @@ import (
 // These tests run the shell commands, the workflows and the hook of the guides as they are written.
 // Git finds the repositories of testdata/guides.txtar in place of those on GitHub.
 
-// A workstation is a working directory on a machine that has the provider and Terraform.
-type workstation struct {
-	dir string
-	env []string
-}
-
-func (r runner) newWorkstation(t *testing.T) workstation {
-	t.Helper()
-
-	home := t.TempDir()
-	if err := os.Symlink(r.Path, filepath.Join(home, "terraform")); err != nil {
-		t.Fatal(err)
-	}
-
-	return workstation{dir: home, env: []string{
-		"HOME=" + home,
-		"PATH=" + strings.Join([]string{bin, home, os.Getenv("PATH")}, string(os.PathListSeparator)),
-		"TF_CLI_CONFIG_FILE=" + filepath.Join(bin, "dev.tfrc"),
-		"CHECKPOINT_DISABLE=1",
-	}}
-}
-
 // clone returns a workstation in a clone of a repository.
 func (r runner) clone(t *testing.T, repository string) workstation {
 	t.Helper()
@@ -69,41 +47,6 @@ git clone -q https://github.com/`+repository+" work")
 	w.dir = filepath.Join(w.dir, "work")
 
 	return w
-}
-
-// run runs a script as GitHub Actions does, and returns its output.
-func (w workstation) run(t *testing.T, script string) (string, error) {
-	t.Helper()
-
-	cmd := exec.CommandContext(t.Context(), "bash", "-eo", "pipefail", "-c", script)
-	cmd.Dir, cmd.Env = w.dir, w.env
-
-	output, err := cmd.CombinedOutput()
-
-	return string(output), err
-}
-
-func (w workstation) mustRun(t *testing.T, script string) string {
-	t.Helper()
-
-	output, err := w.run(t, script)
-	if err != nil {
-		t.Fatalf("%s: %v\n%s", script, err, output)
-	}
-
-	return output
-}
-
-// mustFail runs a script that is meant to fail with the given message.
-func (w workstation) mustFail(t *testing.T, script, message string) {
-	t.Helper()
-
-	output, err := w.run(t, script)
-	if err == nil {
-		t.Errorf("%s succeeds:\n%s", script, output)
-	}
-
-	checkContains(t, output, message)
 }
 
 // blocksOf returns the code blocks of a guide that are in a language, of which there must be n.
@@ -277,7 +220,8 @@ func TestGuidesAcceptOneKindOfOmission(t *testing.T) {
 	w := newRunner(t).newWorkstation(t)
 	w.dir = copyExample(t, recipeExample)
 
-	writeFile(t, filepath.Join(w.dir, "app.bicep"), "extension radius\nmodule m 'br:example.com/m:1' = { params: {} }")
+	writeFile(t, filepath.Join(w.dir, "app.bicep"),
+		"param environment string\nmodule m 'br:example.com/m:1' = { params: { environment: environment } }")
 	w.mustFail(t, check+`grep -F '"not_checked": []'`, "Not checked: the resources of the Bicep module")
 	w.mustRun(t, check+filter)
 	w.mustFail(t, "rm .paramresolver.yaml\n"+check+filter, "Not checked: the module")

@@ -173,8 +173,10 @@ func TestConventionParameterFiles(t *testing.T) {
 		{file: "app.json", contents: `{"parameters" {"size": {"value": 1}}}`, target: "app.bicep", want: broken},
 		{file: "app.json", contents: `{"parameters": {"size": {"value": 1}}, "other": 1}`},
 		{file: "app.json", contents: `{"parameters": {"size": {"type": 1}}, "metadata": {"a": {"value": 1}}}`},
-		{file: "app-module.json", contents: size, want: unused},
+		{file: "app-module.json", contents: size, want: unused, advice: `to use it, exclude "app.bicep"`},
 		{file: "azure/main.json", contents: zone},
+		{file: "azure/main.json", contents: size, named: "azure/main.json", want: fails},
+		{file: "azure/main.json", contents: size, named: "azure/main.json azure/main.bicep"},
 
 		// Any other JSON file that you name belongs to the application that you name, or else to the
 		// only application, or else to the only platform file.
@@ -184,7 +186,7 @@ func TestConventionParameterFiles(t *testing.T) {
 		{file: "p.json", contents: size + "}", named: "p.json", target: "app.bicep", want: broken},
 		{
 			file: "stages/prod.json", contents: zone, named: "stages/prod.json", target: "app.bicep", want: undeclared,
-			advice: `To use this file for "env.bicep", rename it to "env.prod.json".`,
+			advice: `To use this file for "env.bicep", move it to "env.prod.json".`,
 		},
 		{
 			file: "p.json", contents: size, others: second, named: "p.json", want: fails,
@@ -192,8 +194,10 @@ func TestConventionParameterFiles(t *testing.T) {
 		},
 
 		// An unused JSON file gets a warning, unless an ignored Bicep file is nearer.
-		{file: "parameters.json", contents: size, want: unpaired, advice: `rename it to "app.parameters.json"`},
-		{file: "stages/app.json", contents: size, want: unpaired},
+		{file: "parameters.json", contents: size, want: unpaired, advice: `move it to "app.parameters.json"`},
+		{file: "stages/app.json", contents: size, want: unpaired, advice: `move it to "app.json"`},
+		{file: "stages/prod.json", contents: zone, want: unpaired, advice: `move it to "env.prod.json"`},
+		{file: "p.json", contents: strings.Replace(size, "SIZE", "other", 1), want: unpaired, advice: "NAME.bicep"},
 		{file: "azure/stages/prod.json", contents: size},
 
 		// A parameter file without a file name counts as named.

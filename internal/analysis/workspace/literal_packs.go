@@ -5,7 +5,6 @@ package workspace
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/bicep/eval"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/bicep/syntax"
@@ -22,9 +21,8 @@ import (
 func (l *loader) checkLiteralPacks(e *Environment, instance *eval.Instance) {
 	list := value.Lookup(e.Properties.Value, "recipePacks")
 
-	// An empty list gets the default pack anyway, and an invalid one has its own error.
-	isInvalid := eval.Diagnostic(list) != nil || packWithID(list) != nil
-	if instance.Parent != nil || value.IsBlank(list) || isInvalid {
+	hasOwnError := eval.Diagnostic(list) != nil || packWithID(list) != nil
+	if instance.Parent != nil || hasOwnError {
 		return
 	}
 
@@ -33,37 +31,36 @@ func (l *loader) checkLiteralPacks(e *Environment, instance *eval.Instance) {
 		body = loop.Body
 	}
 
-	properties, ok := propertyOf(body, "properties")
-	if !ok {
-		return
-	}
-
+	properties := propertyOf(body, "properties")
 	object := literalOf(file, properties)
-	if object == nil {
+	packs := propertyOf(object, "recipePacks")
+
+	switch {
+	case value.IsBlank(list) && !dependsOn[*syntax.Param](file, packs):
+		// The environment is meant to get the default pack.
+
+	case properties != nil && object == nil:
 		l.report(e.Owner, diag.Errorf(ErrComputedPacks, properties.Range(),
 			"The properties are not an object literal, so rad deploy discards them, and gives the environment "+
 				"the default pack. Write the object here, without a spread. Only its values can be computed."))
 
-		return
-	}
-
-	if packs, ok := propertyOf(object, "recipePacks"); ok && literalOf(file, packs) == nil {
+	case packs != nil && literalOf(file, packs) == nil:
 		l.report(e.Owner, diag.Errorf(ErrComputedPacks, packs.Range(),
 			"This is not a list literal, so rad deploy replaces it with the default pack. "+
 				"Write the list here, without a spread or a loop, or move the environment into a module."))
 	}
 }
 
-// propertyOf returns the value of a property of an object literal, and reports whether there is one.
-func propertyOf(expr syntax.Expr, name string) (syntax.Expr, bool) {
+// propertyOf returns the value of a property of an object literal, or nil.
+func propertyOf(expr syntax.Expr, name string) syntax.Expr {
 	object, ok := expr.(*syntax.Object)
 	if !ok {
-		return nil, false
+		return nil
 	}
 
-	property, ok := object.Property(name)
+	property, _ := object.Property(name)
 
-	return property.Value, ok
+	return property.Value
 }
 
 // literalOf returns the literal that an expression of a file may compile to, or nil if it certainly
@@ -93,7 +90,7 @@ func literalOf(file *syntax.File, expr syntax.Expr) syntax.Expr {
 
 		case *syntax.Ident:
 			variable, ok := file.Lookup(e.Name).(*syntax.Var)
-			if !ok || !mayBeInlined(file, variable, map[*syntax.Var]bool{}) {
+			if !ok || !mayBeInlined(file, variable) {
 				return nil
 			}
 
@@ -118,30 +115,33 @@ func withoutAny(expr syntax.Expr) syntax.Expr {
 
 // mayBeInlined reports whether Bicep may put the value of a variable in place of each reference to
 // it. It does so if the value depends on a deployed resource or module.
-func mayBeInlined(file *syntax.File, variable *syntax.Var, visited map[*syntax.Var]bool) bool {
-	if visited[variable] {
-		return false
-	}
+func mayBeInlined(file *syntax.File, variable *syntax.Var) bool {
+	return dependsOn[*syntax.Resource](file, variable.Value) || dependsOn[*syntax.Module](file, variable.Value)
+}
 
-	visited[variable] = true
-	found := false
+// dependsOn reports whether an expression of a file refers to a declaration of type T, itself or
+// through variables. The expression may be nil.
+func dependsOn[T syntax.Decl](file *syntax.File, expr syntax.Expr) bool {
+	found, visited := false, map[*syntax.Var]bool{}
 
-	syntax.Inspect(variable.Value, func(expr syntax.Expr) bool {
-		switch expr := expr.(type) {
-		case *syntax.Call:
-			found = found || expr.Name == "reference" || strings.HasPrefix(expr.Name, "list")
+	var visit func(syntax.Expr) bool
 
-		case *syntax.Ident:
-			switch decl := file.Lookup(expr.Name).(type) {
-			case *syntax.Resource, *syntax.Module:
+	visit = func(expr syntax.Expr) bool {
+		if ident, ok := expr.(*syntax.Ident); ok {
+			decl := file.Lookup(ident.Name)
+
+			if _, matches := decl.(T); matches {
 				found = true
-			case *syntax.Var:
-				found = found || mayBeInlined(file, decl, visited)
+			} else if variable, ok := decl.(*syntax.Var); ok && !visited[variable] {
+				visited[variable] = true
+				syntax.Inspect(variable.Value, visit)
 			}
 		}
 
 		return !found
-	})
+	}
+
+	syntax.Inspect(expr, visit)
 
 	return found
 }

@@ -18,6 +18,7 @@ param extra array = ['other']
 param none array = []
 param on bool = true
 param open object
+var empty = []
 var names = ['shared']
 var ids = [shared.id]
 var alias = ids
@@ -29,13 +30,14 @@ var mixed = { recipePacks: names, other: shared.id }
 
 	for want, all := range map[outcome][]string{
 		{}: {
-			"{}", "{ recipePacks: null }", "{ recipePacks: [] }", "{ recipePacks: none }",
+			"{}", "{ recipePacks: null }", "{ recipePacks: [] }", "{ recipePacks: empty }",
 			"{ recipePacks: [shared.id] }", "{ recipePacks: (any(['shared'])) }",
 			"{ recipePacks: [on ? shared.id : 'other'] }", "{ recipePacks: ids }", "{ recipePacks: alias }",
-			"settings", "{ recipePacks: [shared.id], providers: { ...open } }",
+			"settings", "union({}, {})", "{ recipePacks: [shared.id], providers: { ...open } }",
 		},
 		reports(workspace.ErrComputedPacks): {
-			"{ recipePacks: extra }", "{ recipePacks: open.packs }", "{ recipePacks: names }",
+			"{ recipePacks: extra }", "{ recipePacks: none }", "{ recipePacks: on ? [] : [shared.id] }",
+			"{ recipePacks: open.packs }", "{ recipePacks: names }",
 			"{ recipePacks: concat([shared.id], none) }", "{ recipePacks: joined }",
 			"{ recipePacks: on ? [shared.id] : [] }", "{ recipePacks: [shared.id, ...none] }",
 			"{ recipePacks: [for name in extra: name] }", "{ recipePacks: settings.recipePacks }",

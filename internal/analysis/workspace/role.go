@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/bicep/syntax"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 )
 
 // This file implements the convention "What a Bicep file is".
@@ -134,8 +135,16 @@ func anyDeploys(files []*syntax.File, resourceTypes ...string) bool {
 func (l *loader) findNamedApplications(files []*syntax.File, parameters map[*syntax.File][]parameterFile) {
 	for _, file := range files {
 		isNamed := l.named[file.Source.Name] || len(l.namedAmong(parameters[file])) > 0
-		if isNamed && l.roleOf(file) != rolePlatform {
-			l.NamedApplications = append(l.NamedApplications, file.Source.Name)
+		if !isNamed || l.roleOf(file) == rolePlatform {
+			continue
+		}
+
+		l.NamedApplications = append(l.NamedApplications, nameOf(file))
+
+		if root := l.rootOf[file]; root != nil && root != file && !l.named[nameOf(root)] {
+			l.report(nil, diag.Errorf(ErrCaveat, diag.Range{},
+				"%s is a module of %s, so it is not shown on its own. Name %[2]s instead, or exclude it.",
+				diag.Quote(nameOf(file)), diag.Quote(nameOf(root))))
 		}
 	}
 }
