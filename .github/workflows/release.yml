@@ -43,6 +43,12 @@ jobs:
         with:
           gpg_private_key: ${{ secrets.GPG_PRIVATE_KEY }}
           passphrase: ${{ secrets.GPG_PASSPHRASE }}
+      - name: Check that the secret has only the release key
+        run: |
+          if [ "$(gpg --list-secret-keys --with-colons | grep -c '^sec:')" != 1 ]; then
+            echo "GPG_PRIVATE_KEY must have exactly one key. Export only the release key, as RELEASING.md says." >&2
+            exit 1
+          fi
       - name: Build, sign and upload a draft
         env:
           GPG_FINGERPRINT: ${{ steps.key.outputs.fingerprint }}
@@ -51,7 +57,7 @@ jobs:
         run: |
           gh release download "$TAG" --dir release
           scripts/check-release release
-          gpg --verify release/*_SHA256SUMS.sig release/*_SHA256SUMS
+          scripts/check-signature release
       - name: Attest where the archives and SBOMs come from
         uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
         with:
