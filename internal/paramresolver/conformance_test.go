@@ -16,8 +16,8 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
-// A conformanceCase has parameters and what Radius 0.62 makes of them in a context: the result, or
-// the parameters that fail.
+// A conformanceCase has parameters and a context, and either the result or the parameters that fail.
+// testdata/conformance/README.md says where the cases come from.
 type conformanceCase struct {
 	Name                          string
 	Context, Parameters, Resolved json.RawMessage

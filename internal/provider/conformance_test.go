@@ -20,8 +20,7 @@ type conformanceFile struct {
 	Cases   []conformanceCase
 }
 
-// A conformanceCase has parameters and what Radius 0.62 makes of them in a context: the result, or
-// the expressions that fail.
+// A conformanceCase has parameters and a context, and either the result or the expressions that fail.
 type conformanceCase struct {
 	Name       string
 	Context    any
@@ -34,20 +33,20 @@ type conformanceCase struct {
 }
 
 func TestConformance(t *testing.T) {
-	const directory = "../paramresolver/testdata/conformance"
+	names, err := filepath.Glob("../paramresolver/testdata/conformance/*.json")
+	if len(names) == 0 {
+		t.Fatalf("no cases (error: %v)", err)
+	}
 
-	entries, err := os.ReadDir(directory)
-	noError(t, err)
-
-	for _, entry := range entries {
-		file := readConformanceFile(t, filepath.Join(directory, entry.Name()))
+	for _, name := range names {
+		file := readConformanceFile(t, name)
 
 		for _, c := range file.Cases {
 			if c.Context == nil {
 				c.Context = file.Context
 			}
 
-			t.Run(strings.TrimSuffix(entry.Name(), ".json")+"/"+c.Name, func(t *testing.T) {
+			t.Run(strings.TrimSuffix(filepath.Base(name), ".json")+"/"+c.Name, func(t *testing.T) {
 				c.testFunction(t)
 
 				if c.Full == nil {
