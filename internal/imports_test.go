@@ -93,7 +93,7 @@ func importsByPackage(t *testing.T) map[string][]string {
 			return fs.SkipDir
 		}
 
-		// A directory without Go files is an error here, and the compiler reports all others.
+		// ImportDir fails for a directory without Go files, and the compiler reports any other error.
 		if pkg, _ := build.ImportDir(dir, 0); len(pkg.GoFiles) > 0 {
 			imports[filepath.ToSlash(dir)] = pkg.Imports
 		}

@@ -100,7 +100,7 @@ func TestDocsLinks(t *testing.T) {
 				continue
 			}
 
-			if _, err := os.Stat(target); err != nil {
+			if _, err := os.Stat(absolute(target)); err != nil {
 				t.Errorf("%s: broken link to %s", page, link)
 			}
 		}

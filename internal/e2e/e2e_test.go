@@ -8,6 +8,7 @@ package e2e_test
 
 import (
 	"fmt"
+	"io/fs"
 	"log"
 	"os"
 	"os/exec"
@@ -30,21 +31,35 @@ const (
 	secret = "Zq9-canary"
 )
 
-// bin is the directory that [build] writes to.
-var bin string
+// root is the root of the repository, and bin the directory that [build] writes to.
+var root, bin string
 
 func TestMain(m *testing.M) {
-	if err := os.Chdir("../.."); err != nil {
+	var err error
+	if root, err = filepath.Abs("../.."); err != nil {
 		log.Fatal(err)
 	}
 
-	var err error
+	if err := os.Chdir(root); err != nil {
+		log.Fatal(err)
+	}
+
 	if bin, err = os.MkdirTemp("", "e2e"); err != nil {
 		log.Fatal(err)
 	}
 	defer os.RemoveAll(bin)
 
 	m.Run()
+}
+
+// absolute returns an absolute path for one that may start at the root. The cache of go test does not
+// know that [TestMain] changes the directory, and would miss an edit to a file that is opened otherwise.
+func absolute(path string) string {
+	if filepath.IsAbs(path) {
+		return path
+	}
+
+	return filepath.Join(root, path)
 }
 
 // build builds the provider as `make build` does. It does so only once, because linking takes longer
@@ -227,7 +242,7 @@ func copyExample(t *testing.T, example string) string {
 	t.Helper()
 
 	dir := filepath.Join(t.TempDir(), example)
-	if err := os.CopyFS(dir, os.DirFS(example)); err != nil {
+	if err := os.CopyFS(dir, os.DirFS(absolute(example))); err != nil {
 		t.Fatal(err)
 	}
 
@@ -241,7 +256,7 @@ func glob(t *testing.T, patterns ...string) []string {
 	var paths []string
 
 	for _, pattern := range patterns {
-		matches, err := filepath.Glob(pattern)
+		matches, err := fs.Glob(os.DirFS(root), pattern)
 		if len(matches) == 0 {
 			t.Fatalf("no file matches %s (error: %v)", pattern, err)
 		}
@@ -255,7 +270,7 @@ func glob(t *testing.T, patterns ...string) []string {
 func readFile(t *testing.T, path string) string {
 	t.Helper()
 
-	contents, err := os.ReadFile(path)
+	contents, err := os.ReadFile(absolute(path))
 	if err != nil {
 		t.Fatal(err)
 	}

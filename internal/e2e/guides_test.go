@@ -23,7 +23,7 @@ import (
 func (r runner) clone(t *testing.T, repository string) workstation {
 	t.Helper()
 
-	archive, err := txtar.ParseFile(testdata + "guides.txtar")
+	archive, err := txtar.ParseFile(absolute(testdata + "guides.txtar"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -138,7 +138,7 @@ func TestModuleHidesSensitiveCollections(t *testing.T) {
 	}
 }
 
-func TestModuleRejectsBrokenRuleInFirstPlan(t *testing.T) {
+func TestModuleRejectsInvalidExpressionInFirstPlan(t *testing.T) {
 	t.Parallel()
 
 	const arguments = `
@@ -151,21 +151,21 @@ func TestModuleRejectsBrokenRuleInFirstPlan(t *testing.T) {
 	r := newRunner(t)
 	dir := r.prepare(t, "examples/drive-a-module")
 
-	for rule, message := range map[string]string{
+	for expression, message := range map[string]string{
 		`{{context.resource.properties.size == 'S'}}`:  "Strings must use double quotes",
 		`{{context.resource.properties.prot == null}}`: `has no key "prot"`,
 		`{{resource.name}}`:                            "only because strict is true",
 	} {
-		output, err := r.callServices(t, dir, "plan", 1, fmt.Sprintf(arguments, rule))
+		output, err := r.callServices(t, dir, "plan", 1, fmt.Sprintf(arguments, expression))
 		if err == nil {
-			t.Errorf("the plan accepts %s", rule)
+			t.Errorf("the plan accepts %s", expression)
 		}
 
 		checkContains(t, output, "cannot resolve parameter broken", message)
 	}
 }
 
-func TestModuleHidesSecretInBrokenRule(t *testing.T) {
+func TestModuleHidesSecretInInvalidExpression(t *testing.T) {
 	t.Parallel()
 
 	r := newRunner(t)

@@ -6,6 +6,7 @@ package e2e_test
 import (
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -69,6 +70,12 @@ func TestDocsQuoteTheirExamples(t *testing.T) {
 
 	r := newRunner(t)
 
+	for page := range origins {
+		if !slices.Contains(pages(t), page) {
+			t.Errorf("there is no page %s", page)
+		}
+	}
+
 	for _, page := range pages(t) {
 		// The rule reference is generated from fixtures, which the tests of package lint run.
 		if page == "docs/guides/rules.md" {
@@ -99,6 +106,10 @@ func TestScreenshotQuotesItsExample(t *testing.T) {
 // checkQuotes reports each of the quotes that is not an exact part of the original.
 func checkQuotes(t *testing.T, original string, quotes ...string) {
 	t.Helper()
+
+	if strings.Join(quotes, "") == "" {
+		t.Error("nothing is quoted: has the format changed?")
+	}
 
 	for _, quote := range quotes {
 		if !strings.Contains(original, quote) {

@@ -4,7 +4,6 @@
 package exprcheck
 
 import (
-	"fmt"
 	"regexp"
 	"strings"
 
@@ -63,9 +62,9 @@ func checkPlainText(t paramresolver.Template, span value.Span) diag.Diagnostics 
 			continue
 		}
 
-		if advice := adviceFor(braces, name); advice != "" {
+		if advice, args := adviceFor(braces, name); advice != "" {
 			lookalike := value.Span{Start: match[0], End: match[1]}.Shift(span.Start)
-			diags = append(diags, warnf(t, lookalike, lookalike, "This string is not evaluated. %s", advice))
+			diags = append(diags, warnf(t, lookalike, lookalike, "This string is not evaluated. "+advice, args...))
 		}
 	}
 
@@ -78,25 +77,25 @@ func isCommonVariable(name string) bool {
 	return name == "context" || strings.HasPrefix(name, "properties.")
 }
 
-// adviceFor says how to turn a name in braces into an expression. It returns "" if the name does
+// adviceFor says how to turn a name in braces into an expression. The format is "" if the name does
 // not resemble a context path.
-func adviceFor(braces, name string) string {
+func adviceFor(braces, name string) (format string, args []any) {
 	switch {
 	case strings.HasPrefix(name, ".") && paramresolver.IsValidPath(name[1:]):
-		return fmt.Sprintf("Remove the dot before %s.", name[1:])
+		return "Remove the dot before %s.", []any{name[1:]}
 	case braces == "{" && paramresolver.IsValidPath(name):
-		return "Use two braces on each side of an expression."
+		return "Use two braces on each side of an expression.", nil
 	case braces == "{":
-		return ""
+		return "", nil
 	case name == "context":
-		return "Select a field of the context, such as {{context.resource.name}}."
+		return "Select a field of the context, such as {{context.resource.name}}.", nil
 	}
 
-	if path := paramresolver.SuggestPath(name); path != "" {
-		return fmt.Sprintf("For an expression, write {{%s}}.", path)
+	if rest, ok := strings.CutPrefix(paramresolver.SuggestPath(name), "context."); ok {
+		return "For an expression, write {{context.%s}}.", []any{diag.Verbatim(rest)}
 	}
 
-	return ""
+	return "", nil
 }
 
 // checkDelimiters checks the characters next to an expression.

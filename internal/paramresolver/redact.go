@@ -5,6 +5,7 @@ package paramresolver
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
@@ -16,62 +17,79 @@ import (
 //
 //	{{context.resource.properties.teir == *** ? *** : ***}}
 func Redact(d *diag.Diagnostic) {
-	d.Message = cmp.Or(d.Redacted, d.Message)
-	d.Excerpt = redactExcerpt(d.Excerpt)
-}
+	hidden := hiddenSpans(d.Excerpt.Text)
 
-// redactExcerpt replaces each run of tokens that are not public with one mask, so that the result
-// does not tell how long the run is.
-func redactExcerpt(e diag.Excerpt) diag.Excerpt {
-	var hidden []value.Span
-
-	inRun := false
-
-	for t := range tokens(e.Text, 0) {
-		switch {
-		case isPublic(t, e.Text):
-			inRun = false
-		case inRun:
-			hidden[len(hidden)-1].End = t.End
-		default:
-			hidden, inRun = append(hidden, t.Span), true
-		}
+	// A suggestion resembles the text that it is meant to replace.
+	if slices.ContainsFunc(hidden, d.Excerpt.Span.Overlaps) {
+		d.Suggestion = ""
 	}
 
+	d.Message = cmp.Or(d.Redacted, d.Message)
+	d.Excerpt = mask(d.Excerpt, hidden)
+}
+
+// hiddenSpans returns the parts of an excerpt to hide, in order. Adjacent tokens share one span, so
+// that the masks do not tell how many there are.
+func hiddenSpans(text string) []value.Span {
+	var hidden []value.Span
+
+	body := value.Span{Start: strings.IndexByte(text, '{') + 1, End: len(strings.TrimSuffix(text, closing))}
+	previousIsHidden, afterInvalid := false, false
+
+	for t := range tokens(text, 0) {
+		isBrace := t.Of(text) == "{" || t.Of(text) == "}"
+
+		// After an invalid token, such as a single quote, even an operator may be part of a secret.
+		afterInvalid = body.Contains(t.Span) && (afterInvalid || t.kind == tokenInvalid && !isBrace)
+		isHidden := afterInvalid || !isBrace && !isPathOrOperator(t.kind)
+
+		if isHidden && previousIsHidden {
+			hidden[len(hidden)-1].End = t.End
+		} else if isHidden {
+			hidden = append(hidden, t.Span)
+		}
+
+		previousIsHidden = isHidden
+	}
+
+	return hidden
+}
+
+func isPathOrOperator(kind tokenKind) bool {
+	switch kind {
+	case tokenPath, tokenEqual, tokenNotEqual, tokenAnd, tokenOr, tokenNot,
+		tokenQuestion, tokenColon, tokenLeftParen, tokenRightParen:
+		return true
+	default:
+		return false
+	}
+}
+
+// mask returns an excerpt with [diag.Mask] in place of each of the hidden spans.
+func mask(e diag.Excerpt, hidden []value.Span) diag.Excerpt {
 	var b strings.Builder
 
 	marked, end := e.Span, 0
 
-	for _, run := range hidden {
-		b.WriteString(e.Text[end:run.Start])
-		mask := value.SpanOf(diag.Mask).Shift(b.Len())
+	for _, span := range hidden {
+		b.WriteString(e.Text[end:span.Start])
+		masked := value.SpanOf(diag.Mask).Shift(b.Len())
 		b.WriteString(diag.Mask)
-		end = run.End
+		end = span.End
 
-		// An end of the marked span that is inside the run moves to that end of the mask.
-		if e.Span.Start >= run.End {
-			marked.Start = mask.End + e.Span.Start - run.End
-		} else if e.Span.Start >= run.Start {
-			marked.Start = mask.Start
+		// An end of the marked span that is hidden moves to that end of the mask.
+		if e.Span.Start >= span.End {
+			marked.Start = masked.End + e.Span.Start - span.End
+		} else if e.Span.Start >= span.Start {
+			marked.Start = masked.Start
 		}
 
-		if e.Span.End > run.Start {
-			marked.End = mask.End + max(0, e.Span.End-run.End)
+		if e.Span.End > span.Start {
+			marked.End = masked.End + max(0, e.Span.End-span.End)
 		}
 	}
 
 	b.WriteString(e.Text[end:])
 
 	return diag.Excerpt{Text: b.String(), Offset: e.Offset, Span: marked}
-}
-
-// isPublic reports whether a token of text is a path, an operator, a parenthesis or a brace.
-func isPublic(t token, text string) bool {
-	switch t.kind {
-	case tokenPath, tokenEqual, tokenNotEqual, tokenAnd, tokenOr, tokenNot,
-		tokenQuestion, tokenColon, tokenLeftParen, tokenRightParen:
-		return true
-	default:
-		return t.Of(text) == "{" || t.Of(text) == "}"
-	}
 }

@@ -22,15 +22,22 @@ func TestRedact(t *testing.T) {
 			`context.resource has no "nam". Did you mean "name"?`,
 		},
 		{
-			`{{` + name + ` ? 'correct horse' : 1}}`,
-			`{{` + name + ` ? ⟦***⟧ : ***}}`,
+			`{{` + name + ` ? 'p!(w)?:d&&x' : 1}}`,
+			`{{` + name + ` ? ⟦***⟧}}`,
 			`Strings must use double quotes: "***".`,
 		},
 		{
 			`{{` + name + ` ? correct horse, battery : 1}}`,
-			`{{` + name + ` ? ⟦***⟧ : ***}}`,
+			`{{` + name + ` ? ⟦***⟧}}`,
 			`Unknown name "***". For a property, write context.resource.properties.***. ` +
 				`For a string, add double quotes: "***".`,
+		},
+		{`{{` + name + ` ? properties.horse : 1}}`, `{{` + name + ` ? ⟦***⟧}}`, `A path begins with "context.".`},
+		{"{{properties.a}}", "⟦{{***}}⟧", "This string is not evaluated. For an expression, write {{context.***}}."},
+		{
+			"a${{" + name + "}}",
+			"⟦***⟧{{" + name + "}}",
+			"The dollar sign before this expression stays in the result. Remove the dollar sign.",
 		},
 		{
 			`{{` + name + ` ? "a" "b" : 1}}`,

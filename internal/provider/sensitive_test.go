@@ -199,12 +199,12 @@ func TestDiagnosticsHideListedParameters(t *testing.T) {
 const secretMark = "7391"
 
 // secretInPath matches a secret that is part of a path, which a diagnostic may show.
-var secretInPath = regexp.MustCompile(`(context|resource|properties)\.[^\s"(){}!=&|?:+,]*` + secretMark)
+var secretInPath = regexp.MustCompile(`context\.[^\s"(){}!=&|?:+,]*` + secretMark)
 
 func TestListedSecretAppearsInNoDiagnostic(t *testing.T) {
 	secrets := rapid.SampledFrom([]string{
 		`"k7391"`, `" k7391"`, `"k7391}}k7391"`, `"{{k7391 context.resource.name}}"`, `'k7391'`, "`k7391`",
-		`k7391`, `7391k`, `k7391.k7391`, `k7391!k7391`, `7391`, `0.73910`, `-7391`,
+		`k7391`, `7391k`, `properties.k7391`, `k7391!k7391`, `7391`, `0.73910`, `-7391`,
 	})
 
 	// Each $ is a secret.

@@ -186,7 +186,7 @@ func TestConventionParameterFiles(t *testing.T) {
 		{file: "p.json", contents: size + "}", named: "p.json", target: "app.bicep", want: broken},
 		{
 			file: "stages/prod.json", contents: zone, named: "stages/prod.json", target: "app.bicep", want: undeclared,
-			advice: `To use this file for "env.bicep", move it to "env.prod.json".`,
+			advice: `To use this file for "env.bicep", move it to a path of the form "env.*.json".`,
 		},
 		{
 			file: "p.json", contents: size, others: second, named: "p.json", want: fails,
@@ -194,9 +194,9 @@ func TestConventionParameterFiles(t *testing.T) {
 		},
 
 		// An unused JSON file gets a warning, unless an ignored Bicep file is nearer.
-		{file: "parameters.json", contents: size, want: unpaired, advice: `move it to "app.parameters.json"`},
-		{file: "stages/app.json", contents: size, want: unpaired, advice: `move it to "app.json"`},
-		{file: "stages/prod.json", contents: zone, want: unpaired, advice: `move it to "env.prod.json"`},
+		{file: "parameters.json", contents: size, want: unpaired, advice: `"NAME.*.json"`},
+		{file: "stages/app.json", contents: size, want: unpaired, advice: `"NAME.*.json"`},
+		{file: "stages/prod.json", contents: zone, want: unpaired, advice: `"env.*.json"`},
 		{file: "p.json", contents: strings.Replace(size, "SIZE", "other", 1), want: unpaired, advice: "NAME.bicep"},
 		{file: "azure/stages/prod.json", contents: size},
 

@@ -13,8 +13,9 @@ import (
 )
 
 // rad deploy looks for the packs of an environment in the compiled template, before anything is
-// evaluated (setupRecipePackForEnvironment in pkg/cli/cmd/deploy/deploy.go). Unless it finds an array
-// in an object, it sets the default pack. This file predicts what Bicep compiles those two to.
+// evaluated (setupRecipePackForEnvironment in pkg/cli/cmd/deploy/deploy.go). Unless "properties"
+// compiles to a JSON object and "recipePacks" to a JSON array, it substitutes the default pack. This
+// file predicts from the syntax what Bicep compiles them to.
 
 // checkLiteralPacks reports an environment whose packs rad deploy certainly replaces. It does not
 // look into modules, and neither does rad deploy.

@@ -60,18 +60,18 @@ func (l *loader) mayHaveResources(file *syntax.File) bool {
 // read.
 func (l *loader) mayDelegate(file *syntax.File) bool {
 	modules := slices.DeleteFunc(syntax.DeclsOf[*syntax.Module](file), isPublicAzureModule)
-	if len(modules) == len(l.modulesOf(file)) {
-		return false
-	}
+	hasUnreadableModule := len(modules) > len(l.modulesOf(file))
 
+	// A file that declares a type of Radius needs the extension, even if it does not say so.
 	_, hasExtension := file.Lookup("radius").(*syntax.Opaque)
+	usesRadius := hasExtension || declares(file, IsOfficialType)
 
 	// rad deploy supplies this parameter, so it needs no default.
 	environment, _ := file.Lookup("environment").(*syntax.Param)
-	takesEnvironment := environment != nil && environment.Default == nil
-	hasOnlyModules := len(syntax.DeclsOf[*syntax.Resource](file)) == 0
+	requiresEnvironment := environment != nil && environment.Default == nil
+	onlyPassesItOn := requiresEnvironment && len(syntax.DeclsOf[*syntax.Resource](file)) == 0
 
-	return hasExtension || declares(file, IsOfficialType) || takesEnvironment && hasOnlyModules
+	return hasUnreadableModule && (usesRadius || onlyPassesItOn)
 }
 
 func isPublicAzureModule(m *syntax.Module) bool {
@@ -143,7 +143,7 @@ func (l *loader) findNamedApplications(files []*syntax.File, parameters map[*syn
 
 		if root := l.rootOf[file]; root != nil && root != file && !l.named[nameOf(root)] {
 			l.report(nil, diag.Errorf(ErrCaveat, diag.Range{},
-				"%s is a module of %s, so it is not shown on its own. Name %[2]s instead, or exclude it.",
+				"%s is a module of %s, so it is not shown on its own. Name or exclude %[2]s.",
 				diag.Quote(nameOf(file)), diag.Quote(nameOf(root))))
 		}
 	}

@@ -79,7 +79,7 @@ locals {
     for k in keys(var.parameters) : k => try(result.resolved[k], result.sensitive_resolved[k])
   } }
 
-  # Nothing reads this value. It makes a broken rule fail the plan, even if the data source waits until apply.
+  # Nothing reads this value. It makes an invalid expression fail the plan, even if the data source waits until apply.
   checked = [for context in local.contexts : provider::paramresolver::resolve(
     context,
     { for k in keys(var.parameters) : k => local.is_sensitive[k] ? null : var.parameters[k] },
