@@ -17,6 +17,7 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/lint"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/module"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/render"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/workspace"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 )
 
@@ -83,12 +84,8 @@ func runModules(args []string, stdout, stderr io.Writer) (int, error) {
 		case recipe.Module != nil || slices.Contains(downloads[recipe.Kind], d):
 		case ok:
 			downloads[recipe.Kind] = append(downloads[recipe.Kind], d)
-		case render.ExplainSource(recipe) != "":
-			r.note(fmt.Sprintf("%s: The module of this recipe is left out. %s",
-				recipe.Definition.Key, render.ExplainSource(recipe)))
 		default:
-			r.note(fmt.Sprintf("%s: The module of this recipe is left out, "+
-				"because its kind or its source is not known or not supported.", recipe.Definition.Key))
+			r.note(describeLeftOut(recipe))
 		}
 	}
 
@@ -100,6 +97,16 @@ func runModules(args []string, stdout, stderr io.Writer) (int, error) {
 	data := struct{ Bicep, Terraform []download }{downloads[module.Bicep], downloads[module.Terraform]}
 
 	return exitOK, template.Must(template.New("").Parse(downloadScript)).Execute(stdout, data)
+}
+
+// describeLeftOut returns the note for a recipe whose module cannot be downloaded.
+func describeLeftOut(recipe *workspace.Recipe) string {
+	note := fmt.Sprintf("%s: The module of this recipe is left out", recipe.Definition.Key)
+	if explanation := render.ExplainSource(recipe); explanation != "" {
+		return note + ". " + explanation
+	}
+
+	return note + ", because its kind or its source is not known or not supported."
 }
 
 // newDownload returns the download for the source of a recipe, and reports whether there can be

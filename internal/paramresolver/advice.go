@@ -102,15 +102,20 @@ func IsMangledInString(v value.Value) bool {
 	return v.Kind().IsCollection()
 }
 
-// mangledForms says how each kind of value is mangled, and how to avoid that.
-var mangledForms = map[value.Kind]string{
-	value.KindObject: "map[key:value]. Pass the expression as a separate parameter.",
-	value.KindArray:  "[a b]. Pass the expression as a separate parameter.",
-	value.KindNumber: "1e+06. To keep its digits, make the value a string instead of a number.",
+var mangledExamples = map[value.Kind]string{
+	value.KindObject: "map[key:value]",
+	value.KindArray:  "[a b]",
+	value.KindNumber: "1e+06",
 }
 
 // MangledWarning returns the warning for a node of e whose result has the given kind and satisfies
 // [IsMangledInString].
 func MangledWarning(e Expression, n Node, kind value.Kind) *diag.Diagnostic {
-	return e.Warnf(n.Span(), "Inside a string, Radius formats %s like %s", diag.KindName(kind), mangledForms[kind])
+	advice := "Pass the expression as a separate parameter."
+	if kind == value.KindNumber {
+		advice = "To keep its digits, make the value a string instead of a number."
+	}
+
+	return e.Warnf(n.Span(), "Inside a string, Radius formats %s like %s. %s",
+		diag.KindName(kind), mangledExamples[kind], advice)
 }

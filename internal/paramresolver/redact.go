@@ -38,10 +38,12 @@ func hiddenSpans(text string) []value.Span {
 
 	for t := range tokens(text, 0) {
 		isBrace := t.Of(text) == "{" || t.Of(text) == "}"
+		isInvalid := t.kind == tokenInvalid && !isBrace
+		isPublic := isBrace || isPathOrOperator(t.kind)
 
 		// After an invalid token, such as a single quote, even an operator may be part of a secret.
-		afterInvalid = body.Contains(t.Span) && (afterInvalid || t.kind == tokenInvalid && !isBrace)
-		isHidden := afterInvalid || !isBrace && !isPathOrOperator(t.kind)
+		afterInvalid = body.Contains(t.Span) && (afterInvalid || isInvalid)
+		isHidden := afterInvalid || !isPublic
 
 		if isHidden && previousIsHidden {
 			hidden[len(hidden)-1].End = t.End

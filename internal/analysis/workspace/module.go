@@ -13,8 +13,7 @@ import (
 
 // attachModules sets the module of each recipe, and reports each of the given modules that has no
 // effect or is in the wrong language.
-func (l *loader) attachModules() {
-	options := l.options
+func (l *loader) attachModules(options Options) {
 	isUsed := map[string]bool{}
 
 	var sources []string

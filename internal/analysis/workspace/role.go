@@ -46,7 +46,7 @@ func (l *loader) roleOf(file *syntax.File) role {
 // hide one in a module or behind a syntax error.
 func (l *loader) mayHaveResources(file *syntax.File) bool {
 	// Azure has types of other vendors too, but they need no extension.
-	hasCustomTypes := file.HasExtension || l.named[file.Source.Name] || declares(file, IsOfficialType)
+	hasCustomTypes := file.HasExtension || l.named[nameOf(file)] || declares(file, IsOfficialType)
 
 	isResource := func(resourceType string) bool {
 		isCustom := hasCustomTypes && !isForeignName(resourceType)
@@ -134,7 +134,7 @@ func anyDeploys(files []*syntax.File, resourceTypes ...string) bool {
 // must be shown in its place.
 func (l *loader) findNamedApplications(files []*syntax.File, parameters map[*syntax.File][]parameterFile) {
 	for _, file := range files {
-		isNamed := l.named[file.Source.Name] || len(l.namedAmong(parameters[file])) > 0
+		isNamed := l.named[nameOf(file)] || len(l.namedAmong(parameters[file])) > 0
 		if !isNamed || l.roleOf(file) == rolePlatform {
 			continue
 		}
@@ -152,8 +152,10 @@ func (l *loader) findNamedApplications(files []*syntax.File, parameters map[*syn
 // Applications returns the entrypoints to render: those that have resources or, if
 // [Workspace.NamedApplications] is not empty, only those of them that the user named.
 func (w *Workspace) Applications() []*Entrypoint {
+	onlyNamed := len(w.NamedApplications) > 0
+
 	return slices.DeleteFunc(slices.Clone(w.Entrypoints), func(e *Entrypoint) bool {
-		isNamed := w.named[e.File.Source.Name] || w.named[e.ParameterFile]
-		return !e.HasResources || len(w.NamedApplications) > 0 && !isNamed
+		isNamed := w.named[nameOf(e.File)] || w.named[e.ParameterFile]
+		return !e.HasResources || (onlyNamed && !isNamed)
 	})
 }
