@@ -5,7 +5,9 @@ package e2e_test
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -222,6 +224,58 @@ func TestModuleLeavesStrictToCaller(t *testing.T) {
 
 	replaceInFile(t, filepath.Join(dir, "main.tf"), "strict     = true", "")
 	checkContains(t, r.mustRun(t, dir, "plan"), "Warning: Possible mistake in parameter chart")
+}
+
+func TestModuleLoopsOverSensitiveSetting(t *testing.T) {
+	t.Parallel()
+
+	loop := regexp.MustCompile(`(?s)resource "terraform_data" "env" \{.*?\n\}\n`).
+		FindString(readFile(t, "docs/guides/drive-a-module.md"))
+
+	r := newRunner(t)
+
+	for name, env := range map[string]string{
+		"no secret":        `{ KEY = "{{context.resource.name}}" }`,
+		"generated secret": `{ KEY = local.generated }`,
+		"sensitive map":    `sensitive({ KEY = var.secret })`,
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+
+			dir := r.prepare(t, "examples/drive-a-module")
+			writeFile(t, filepath.Join(dir, "modules/services/env.tf"), loop)
+
+			checkContains(t, r.applyServices(t, dir, 1, `
+  services          = { web = { size = "S" } }
+  database_host     = "orders.example.com"
+  database_password = "a"
+  parameters        = { name = "web", env = `+env+` }`), `terraform_data.env["KEY"]: Creation complete`)
+		})
+	}
+}
+
+func TestModuleIsTestedInItsOwnDirectory(t *testing.T) {
+	t.Parallel()
+
+	r := newRunner(t)
+	dir := filepath.Join(copyExample(t, "examples/drive-a-module"), "modules/services")
+
+	if err := os.MkdirAll(filepath.Join(dir, "tests/caller"), 0o700); err != nil {
+		t.Fatal(err)
+	}
+
+	for from, to := range map[string]string{
+		"main.tf": "tests/caller", "parameters.yaml": "tests/caller", "tests/services.tftest.hcl": "tests",
+	} {
+		writeFile(t, filepath.Join(dir, to, filepath.Base(from)), readFile(t, "examples/drive-a-module/"+from))
+	}
+
+	replaceInFile(t, filepath.Join(dir, "tests/caller/main.tf"), `"./modules/services"`, `"../.."`)
+	replaceInFile(t, filepath.Join(dir, "tests/services.tftest.hcl"),
+		`run "create" {`, `run "create" {`+"\n"+`module { source = "./tests/caller" }`)
+
+	r.mustRun(t, dir, "init")
+	checkContains(t, r.mustRun(t, dir, "test"), "1 passed")
 }
 
 func TestSecretsGuideShowsTheLineOfTheModule(t *testing.T) {

@@ -16,7 +16,9 @@ import (
 // operators. In the excerpt and in the message, [diag.Mask] takes the place of all other text:
 //
 //	{{context.resource.properties.teir == *** ? *** : ***}}
-func Redact(d *diag.Diagnostic) {
+//
+// It reports whether there was any such text.
+func Redact(d *diag.Diagnostic) bool {
 	hidden := hiddenSpans(d.Excerpt.Text)
 
 	// A suggestion resembles the text that it is meant to replace.
@@ -26,6 +28,8 @@ func Redact(d *diag.Diagnostic) {
 
 	d.Message = cmp.Or(d.Redacted, d.Message)
 	d.Excerpt = mask(d.Excerpt, hidden)
+
+	return len(hidden) > 0 || d.Redacted != ""
 }
 
 // hiddenSpans returns the parts of an excerpt to hide, in order. Adjacent tokens share one span, so

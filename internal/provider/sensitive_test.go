@@ -160,25 +160,38 @@ func TestSensitivePathThatParameterReadsMayBeAbsent(t *testing.T) {
 
 func TestDiagnosticsHideListedParameters(t *testing.T) {
 	const (
+		path   = `{{context.resource.properties.teir}}`
 		rule   = `{{context.resource.properties.teir == "paid" ? "key" : 0}}`
 		masked = `{{context.resource.properties.teir == *** ? *** : ***}}`
+
+		listed  = "Part of the parameter is hidden, because it is listed in sensitive_parameters."
+		unknown = "Part of the parameter is hidden, because sensitive_parameters is not known yet: " +
+			"to see it, set that argument to a literal list of the parameters that hold secrets."
 	)
 
+	nested, unknownList := object{"KEY": rule}, unknownOf(tftypes.Set{ElementType: tftypes.String})
+
 	tests := map[string]struct {
-		list             tftypes.Value
-		summary, excerpt string
+		list                     tftypes.Value
+		env                      any
+		summary, excerpt, reason string
 	}{
-		"listed":          {stringSet("env"), "env", masked},
-		"not listed":      {stringSet("other"), "env.KEY", rule},
-		"unknown element": {stringSet("other", unknownString), "env", masked},
-		"unknown list":    {unknownOf(tftypes.Set{ElementType: tftypes.String}), "env", masked},
+		"listed":                {stringSet("env"), nested, "env", masked, listed},
+		"not listed":            {stringSet("other"), nested, "env.KEY", rule, ""},
+		"empty list":            {stringSet(), nested, "env.KEY", rule, ""},
+		"unknown element":       {stringSet("other", unknownString), nested, "env", masked, unknown},
+		"listed beside unknown": {stringSet("env", unknownString), nested, "env", masked, listed},
+		"unknown list":          {unknownList, nested, "env", masked, unknown},
+		"only text to hide":     {unknownList, rule, "env", masked, unknown},
+		"only a key to hide":    {unknownList, object{"KEY": path}, "env", path, unknown},
+		"nothing to hide":       {unknownList, path, "env", path, ""},
 	}
 
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
 			_, diags := read(t, "paramresolver_parameters", object{
 				"context":              contextWith(object{"tier": "paid"}),
-				"parameters":           object{"env": object{"KEY": rule}, "other": "x"},
+				"parameters":           object{"env": test.env, "other": "x"},
 				"sensitive_parameters": test.list,
 				"strict_paths":         true,
 			})
@@ -187,9 +200,11 @@ func TestDiagnosticsHideListedParameters(t *testing.T) {
 
 			for _, d := range diags {
 				excerpt, _, _ := strings.Cut(d.Detail, "\n")
+				_, reason, _ := strings.Cut(d.Detail, "\n\n")
 
 				checkEqual(t, d.Summary, "Cannot resolve parameter "+test.summary)
 				checkEqual(t, excerpt, "  "+test.excerpt)
+				checkEqual(t, reason, test.reason)
 			}
 		})
 	}

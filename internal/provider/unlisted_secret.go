@@ -23,13 +23,41 @@ var (
 		`connectionstrings?|(access|account|admin|api|auth|encryption|license|master|primary|private|` +
 		`secondary|secret|shared|signing)key)\d*$`)
 
-	// embeddedPassword matches a password in a URL or a connection string.
-	embeddedPassword = regexp.MustCompile(
-		`(?i)://[^\s/:]*:[^\s/@]+@|(password|;\s*pwd|(account|access)key) *= *[^\s;&]`)
-
 	// blankOrSwitch matches the values of settings about a secret, such as "requirePassword".
 	blankOrSwitch = regexp.MustCompile(`(?i)^(|true|false|yes|no|enabled|disabled)$`)
 )
+
+// variableReference matches $(NAME) and ${NAME}, which Kubernetes or a shell expands later.
+const variableReference = `\$(\([A-Z_][A-Z0-9_]*\)|\{[A-Z_][A-Z0-9_]*\})`
+
+// passwordFormats describes the passwords in URLs and in connection strings. The group of password
+// starts where a password does. From there, reference matches if all of it is a [variableReference].
+var passwordFormats = []struct{ password, reference *regexp.Regexp }{
+	{
+		// The password of a URL ends at the last @ before the path.
+		password:  regexp.MustCompile(`://[^\s/:]*:([^\s/@]+)@`),
+		reference: regexp.MustCompile(`^` + variableReference + `@[^\s/@]*([\s/?#]|$)`),
+	},
+	{
+		// A space or an ampersand ends the password of a connection string only before another setting.
+		password:  regexp.MustCompile(`(?i)(?:password|;\s*pwd|(?:account|access)key) *= *([^\s;&])`),
+		reference: regexp.MustCompile(`^` + variableReference + `(\s*(;|$)|[\s&]+[\w.-]+ *=)`),
+	},
+}
+
+// containsPassword reports whether s has a URL or a connection string with a password that is not
+// just a reference to a variable.
+func containsPassword(s string) bool {
+	for _, format := range passwordFormats {
+		for _, match := range format.password.FindAllStringSubmatchIndex(s, -1) {
+			if start := match[2]; !format.reference.MatchString(s[start:]) {
+				return true
+			}
+		}
+	}
+
+	return false
+}
 
 // looksSecret reports whether v is a string that contains a password or has the name of a secret.
 func looksSecret(name string, v value.Value) bool {
@@ -38,7 +66,7 @@ func looksSecret(name string, v value.Value) bool {
 		return false
 	}
 
-	return secretName.MatchString(strings.Join(diag.Words(name), "")) || embeddedPassword.MatchString(string(s))
+	return secretName.MatchString(strings.Join(diag.Words(name), "")) || containsPassword(string(s))
 }
 
 // unlistedWarnings warns once about each resolved parameter that seems to contain a secret, and is

@@ -5,6 +5,8 @@ package provider_test
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 	"testing"
 )
 
@@ -57,5 +59,59 @@ func TestUnlistedSecrets(t *testing.T) {
 
 			checkEqual(t, formatDiagnostics(diags), want)
 		})
+	}
+}
+
+func TestVariableReferenceIsNotASecret(t *testing.T) {
+	warns := func(parameters object) bool {
+		_, diags := read(t, "paramresolver_parameters", object{
+			"context":    contextWith(object{"password": "$(PIN)"}),
+			"parameters": parameters,
+		})
+
+		return strings.Contains(formatDiagnostics(diags), "looks like a secret")
+	}
+
+	references := []string{"$(DB_PASSWORD)", "${DB_PASSWORD}", "$(_1)"}
+	passwords := []string{
+		"x", "$PIN", "$(pin)", "${Pin}", "$(1)", "$()", "$(PIN}", "$$(PIN)", "${PIN:-x}", "$(PIN)$(PIN)",
+		"x$(PIN)", "$(PIN)x", "$(PIN)@x", "$(PIN)&x",
+	}
+
+	// Each %s is a password.
+	for _, format := range []string{
+		"postgres://app:%s@db/x",
+		"redis://:%s@db",
+		"smtp://app:%s@db?from=me@example.com",
+		"postgres://db/x?password=%s&ssl=true",
+		"Server=db;Password=%s",
+		"Server=db; Pwd = %s ; User Id=app",
+		"AccountKey=%s;AccountName=app",
+		"password=%s host=db",
+		"password=%s\n",
+		"redis://:$(PIN)@a,redis://:%s@b",
+		"redis://:%s@a,redis://:$(PIN)@b",
+		"password=$(PIN) sslpassword=%s",
+		"postgres://app:$(PIN)@db/x?sslpassword=%s",
+		"postgres://app:%s@db/x?sslpassword=$(PIN)",
+	} {
+		for _, password := range slices.Concat(references, passwords) {
+			s := fmt.Sprintf(format, password)
+
+			if got, want := warns(object{"db": s}), slices.Contains(passwords, password); got != want {
+				t.Errorf("%q: got a warning: %t, want %t", s, got, want)
+			}
+		}
+	}
+
+	for _, parameters := range []object{
+		{"db": "Password=$(PIN) x;Server=db"},
+		{"password": "$(PIN)"},
+		{"connectionString": "Password=$(PIN)"},
+		{"db": "redis://:{{context.resource.properties.password}}@db"},
+	} {
+		if !warns(parameters) {
+			t.Errorf("%v has no warning", parameters)
+		}
 	}
 }
