@@ -7,9 +7,11 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/lint"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/render"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/workspace"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
@@ -34,6 +36,87 @@ func summarize(files int, report lint.Report) string {
 	errs := len(report.Findings.Errors())
 
 	return fmt.Sprintf("%s: %s, %s.", summary, count{errs, "error"}, count{len(report.Findings) - errs, "warning"})
+}
+
+// summarizeRendering returns a line for each file that is shown, and one for what is left out.
+func summarizeRendering(summary render.Summary) []string {
+	var lines, omitted []string
+
+	for _, sources := range summary.Shown {
+		lines = append(lines, describeSources(sources))
+	}
+
+	if len(summary.NotShown) > 0 {
+		omitted = append(omitted, "Not shown: the resources of "+listFirst(summary.NotShown)+".")
+	}
+
+	if len(summary.NotUsed) > 0 {
+		omitted = append(omitted, "Not used: "+listFirst(summary.NotUsed)+".")
+	}
+
+	if len(omitted) > 0 {
+		lines = append(lines, strings.Join(omitted, " "))
+	}
+
+	return lines
+}
+
+// describeSources returns a sentence such as:
+//
+//	Rendered app.bicep with app.json in "prod" (env.bicep), with the pack "azure" (pack.bicep).
+func describeSources(sources render.Sources) string {
+	var environments, packs []string
+
+	for _, e := range sources.Environments {
+		environments = append(environments, fmt.Sprintf("%s (%s)", diag.Quote(e.Name), locate(e.Declaration)))
+	}
+
+	for _, pack := range sources.Packs {
+		location := locate(pack.Declaration)
+		if !pack.IsAttached() {
+			location += ", borrowed: no environment lists it"
+		}
+
+		packs = append(packs, fmt.Sprintf("%s (%s)", diag.Quote(pack.Name), location))
+	}
+
+	sentence := "Rendered " + describeEntrypoint(sources.Entrypoint)
+	if len(environments) > 0 {
+		sentence += " in " + diag.List(environments, "and")
+	}
+
+	switch {
+	case sources.Empty:
+		return sentence + ", which has no resources to show."
+	case len(packs) == 0:
+		return sentence + "."
+	case len(packs) == 1:
+		return sentence + ", with the pack " + packs[0] + "."
+	default:
+		return sentence + ", with the packs " + diag.List(packs, "and") + "."
+	}
+}
+
+// locate names the files that a pack or an environment comes from.
+func locate(d workspace.Declaration) string {
+	switch {
+	case !d.Range.IsValid():
+		return "not in the files"
+	case d.Entrypoint == nil:
+		return d.Range.File
+	case d.Entrypoint.File.Source.Name == d.Range.File:
+		return describeEntrypoint(d.Entrypoint)
+	default:
+		return d.Range.File + ", called by " + describeEntrypoint(d.Entrypoint)
+	}
+}
+
+func describeEntrypoint(e *workspace.Entrypoint) string {
+	if e.ParameterFile == "" {
+		return e.File.Source.Name
+	}
+
+	return e.File.Source.Name + " with " + e.ParameterFile
 }
 
 // A count is a number of things, such as "2 recipes".
@@ -98,8 +181,17 @@ var omissionTexts = map[render.OmissionKind]struct{ one, several, advice string 
 	},
 }
 
-// maxNames is the number of names that the summary lists for each kind of omission.
+// maxNames is the number of names that a summary lists for each kind of thing that is left out.
 const maxNames = 3
+
+// listFirst joins the first of the names as in a sentence, and counts the rest.
+func listFirst(names []string) string {
+	if len(names) > maxNames {
+		names = append(names[:maxNames:maxNames], fmt.Sprintf("%d more", len(names)-maxNames))
+	}
+
+	return diag.List(names, "and")
+}
 
 // summarizeOmissions returns a line for each kind of omission and each way to supply it: what is
 // missing, and that advice.
@@ -132,11 +224,7 @@ func summarizeOmissions(omissions []render.Omission) []string {
 			subject = text.one
 		}
 
-		if len(names) > maxNames {
-			names = append(names[:maxNames], fmt.Sprintf("%d more", len(names)-maxNames))
-		}
-
-		lines = append(lines, fmt.Sprintf("%s %s. %s", subject, diag.List(names, "and"), g.advice))
+		lines = append(lines, fmt.Sprintf("%s %s. %s", subject, listFirst(names), g.advice))
 	}
 
 	return lines

@@ -76,7 +76,7 @@ func TestModuleInputs(t *testing.T) {
 	})
 
 	t.Run("unknown environment may set it", func(t *testing.T) {
-		checkProblems(t, loadApplication(t, cache("db", ""), packFor("caches", ""), number), "caveat")
+		checkProblems(t, loadApplication(t, cache("db", ""), packFor("caches", ""), number), "")
 	})
 
 	t.Run("Bicep has no templates", func(t *testing.T) {

@@ -28,10 +28,10 @@ func TestRecipeLookup(t *testing.T) {
 		"maybe elsewhere": {lacking + dev, "", "true", "", "recipe recipe"},
 		"no packs":        {environmentWith("prod", ""), "", "true", "", "recipe"},
 		"no environment":  {packFor("queues", ""), "", "true", "", "recipe"},
-		"borrowed":        {lacking + caches, "", "true", "caveat", ""},
-		"unattached":      {lacking + caches, "prod", "true", "caveat; unattached recipe pack" + at, ""},
+		"borrowed":        {lacking + caches, "", "true", "", ""},
+		"unattached":      {lacking + caches, "prod", "true", "unattached recipe pack" + at, ""},
 		"likelier pack":   {prod("recipePacks: ['other']") + caches, "prod", "true", "", "recipe"},
-		"deployed":        {caches, environmentID + "prod", "true", "caveat", "environment"},
+		"deployed":        {caches, environmentID + "prod", "true", "", "environment"},
 		"wrong selector":  {lacking, "test", "true", "invalid option", ""},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -22,9 +22,10 @@ type resource struct {
 	class class
 
 	// manifest is nil if the workspace lacks the type. schema is also nil if the type lacks the API
-	// version.
+	// version, or if there is a tie: the error for two definitions that are equally near.
 	manifest *resourcetype.Type
 	schema   *schema.Schema
+	tie      *diag.Diagnostic
 
 	// id is the ID of the resource, or nil if nothing is known.
 	id value.Value
@@ -53,6 +54,7 @@ func (d *deployment) evaluate(instance *eval.Instance) *resource {
 	r.class = classify(d.ws, r.typeName())
 	if r.class == managed {
 		r.manifest = d.ws.Types.Find(r.typeName(), r.Range().File)
+		r.tie = d.ws.Types.Tie(r.typeName(), r.Range().File)
 		d.used.Add(d.ws.TypeOwners(r.manifest)...)
 	}
 
@@ -60,7 +62,7 @@ func (d *deployment) evaluate(instance *eval.Instance) *resource {
 		return r
 	}
 
-	if r.manifest != nil {
+	if r.manifest != nil && r.tie == nil {
 		r.schema = r.manifest.Version(r.Resource.Type.Version)
 	}
 

@@ -20,15 +20,15 @@ import (
 
 // validate records the problems of a resource.
 func (d *deployment) validate(r *resource) {
-	if tie := d.ws.Types.Tie(r.typeName(), r.Range().File); tie != nil {
-		d.block(r.owner, tie)
+	if r.tie != nil {
+		d.block(r.owner, r.tie)
 	}
 
 	d.report(r.owner, slices.Concat(r.validateType(), r.validateBody(), d.validateIDs(r), d.validateUnique(r))...)
 }
 
 func (r *resource) validateType() diag.Diagnostics {
-	if r.manifest == nil || r.schema != nil {
+	if r.manifest == nil || r.schema != nil || r.tie != nil {
 		return nil
 	}
 

@@ -5,6 +5,7 @@ package workspace_test
 
 import (
 	"errors"
+	"io/fs"
 	"maps"
 	"slices"
 	"strings"
@@ -72,11 +73,8 @@ func TestConventionWhatABicepFileIs(t *testing.T) {
 		{name: "a syntax error that may hide resources", code: "var = // Radius", want: "application"},
 
 		{name: "an unreadable module and the extension", code: extension + private, want: "application"},
-		{name: "only modules and a required environment", code: required + private, want: "application"},
-		{name: "an optional environment", code: "param environment string = 'a'\n" + private, want: "ignored"},
-		{name: "not only modules", code: required + private + resourceOf("r", "Microsoft.Web/sites"), want: "ignored"},
+		{name: "an unreadable module without the extension", code: required + private, want: "ignored"},
 		{name: "a public module and the extension", code: extension + public, want: "ignored"},
-		{name: "a public module and a required environment", code: required + public, want: "ignored"},
 
 		{name: "a custom type with a manifest", code: cache, want: "application"},
 		{name: "a custom type and an extension", code: "extension acme\n" + custom, want: "application"},
@@ -103,7 +101,9 @@ func TestConventionWhatABicepFileIs(t *testing.T) {
 			}, options)
 
 			var rendered []string
-			for _, e := range ws.Applications() {
+
+			shown, _ := ws.Applications()
+			for _, e := range shown {
 				rendered = append(rendered, e.File.Source.Name)
 			}
 
@@ -115,6 +115,31 @@ func TestConventionWhatABicepFileIs(t *testing.T) {
 			}[test.want])
 			expect(t, "is checked", ws.UsedFiles()["file.bicep"], test.want != "ignored")
 		})
+	}
+}
+
+func TestConventionNamedFiles(t *testing.T) {
+	all := files{
+		"app.bicep":   cache + "import { a } from 'app-import.bicep'\nmodule m 'app-module.bicep' = {}",
+		"other.bicep": cache + coreResource("applications", "other", "") + "module m 'inner.bicep' = {}",
+		"env.bicep":   environmentWith("") + "import * as a from 'import.bicep'\nmodule m 'module.bicep' = {}",
+		"inner.bicep": cachePack("m") + "module m 'inner-module.bicep' = {}",
+		"types.yaml":  manifest,
+
+		"import.bicep": "import { a } from 'nested-import.bicep'", "nested-import.bicep": "",
+		"module.bicep": "import { a } from 'module-import.bicep'", "module-import.bicep": "",
+		"inner-module.bicep": "", "app-module.bicep": "", "app-import.bicep": "", "ignored.bicep": "",
+	}
+
+	// Each named file hides so many of the two applications.
+	for named, want := range map[string]int{
+		"env.bicep": 0, "module.bicep": 0, "import.bicep": 0, "nested-import.bicep": 0, "module-import.bicep": 0,
+		"inner.bicep": 0, "inner-module.bicep": 0,
+
+		"app.bicep": 1, "app-module.bicep": 2, "app-import.bicep": 2, "ignored.bicep": 2,
+	} {
+		shown, hidden := loadFiles(t, all, workspace.Options{Named: []string{named}}).Applications()
+		expect(t, named, []int{len(shown), len(hidden)}, []int{2 - want, want})
 	}
 }
 
@@ -134,7 +159,17 @@ func TestConventionParameterFiles(t *testing.T) {
 	}
 	second := files{"app.next.bicep": "param size string\n" + application}
 	noApplication := files{"app.bicep": "", "app-module.bicep": ""}
-	zone := strings.Replace(size, "SIZE", "zone", 1)
+	brokenApplication := files{"app.bicep": application + "param zone string ="}
+	near := files{"near/pack.bicep": "param size string\n" + cachePack("m")}
+	zone, other := strings.Replace(size, "SIZE", "zone", 1), strings.Replace(size, "SIZE", "other", 1)
+
+	open := func(name string) (*source.File, error) {
+		if name == "app.excluded.bicep" {
+			return nil, workspace.ErrExcluded
+		}
+
+		return nil, fs.ErrNotExist
+	}
 
 	unused, unpaired := reports(workspace.ErrUnusedParameters), reports(workspace.ErrUnpairedJSON)
 	fails, broken, undeclared := blocks(workspace.ErrOption), blocks(source.ErrSyntax), blocks(eval.ErrInvalidParameter)
@@ -178,30 +213,43 @@ func TestConventionParameterFiles(t *testing.T) {
 		{file: "azure/main.json", contents: size, named: "azure/main.json", want: fails},
 		{file: "azure/main.json", contents: size, named: "azure/main.json azure/main.bicep"},
 
-		// Any other JSON file that you name belongs to the application that you name, or else to the
-		// only application, or else to the only platform file.
-		{file: "p.json", contents: size, others: second, named: "p.json app.next.bicep", target: "app.next.bicep"},
-		{file: "azure/p.json", contents: size, named: "azure/p.json env.bicep", target: "app.bicep"},
+		// If that file is excluded, they are unused, and get no warning.
+		{file: "app.excluded.json", contents: size},
+		{file: "app.excluded.json", contents: size, named: "app.excluded.json", want: fails, advice: "is excluded"},
+
+		// Any other JSON file that you name belongs to the file that declares its parameters.
+		{file: "stages/prod.json", contents: zone, named: "stages/prod.json app.bicep", target: "env.bicep"},
 		{file: "p.json", contents: size, others: noApplication, named: "p.json", target: "env.bicep"},
-		{file: "p.json", contents: size + "}", named: "p.json", target: "app.bicep", want: broken},
-		{
-			file: "stages/prod.json", contents: zone, named: "stages/prod.json", target: "app.bicep", want: undeclared,
-			advice: `To use this file for "env.bicep", move it to a path of the form "env.*.json".`,
-		},
+		{file: "p.json", contents: zone, others: brokenApplication, named: "p.json", target: "app.bicep", want: broken},
+
+		// Of several, an application that you name comes first, then the nearest file, then an application.
+		{file: "p.json", contents: size, others: second, named: "p.json app.next.bicep", target: "app.next.bicep"},
+		{file: "near/p.json", contents: size, others: near, named: "near/p.json app.bicep", target: "app.bicep"},
+		{file: "near/p.json", contents: size, others: near, named: "near/p.json", target: "near/pack.bicep"},
+		{file: "azure/p.json", contents: size, named: "azure/p.json env.bicep", target: "app.bicep"},
 		{
 			file: "p.json", contents: size, others: second, named: "p.json", want: fails,
 			advice: `they may be for "app.bicep" or "app.next.bicep"`,
 		},
 
+		// The same holds if no file declares them.
+		{file: "p.json", contents: other, named: "p.json", target: "app.bicep", want: undeclared},
+		{
+			file: "near/p.json", contents: other, others: near, named: "near/p.json", target: "near/pack.bicep",
+			want: undeclared,
+		},
+		{file: "p.json", contents: size + "}", named: "p.json", target: "app.bicep", want: broken},
+
 		// An unused JSON file gets a warning, unless an ignored Bicep file is nearer.
 		{file: "parameters.json", contents: size, want: unpaired, advice: `"NAME.*.json"`},
 		{file: "stages/app.json", contents: size, want: unpaired, advice: `"NAME.*.json"`},
 		{file: "stages/prod.json", contents: zone, want: unpaired, advice: `"env.*.json"`},
-		{file: "p.json", contents: strings.Replace(size, "SIZE", "other", 1), want: unpaired, advice: "NAME.bicep"},
+		{file: "p.json", contents: other, want: unpaired, advice: "NAME.bicep"},
 		{file: "azure/stages/prod.json", contents: size},
 
 		// A parameter file without a file name counts as named.
 		{file: "file 1", contents: size, target: "app.bicep"},
+		{file: "file 1", contents: zone, target: "env.bicep"},
 		{file: "file 1", contents: size, others: second, want: fails, advice: "pass a map"},
 		{file: "file 1", contents: "using 'gone.bicep'", want: fails},
 	}
@@ -212,7 +260,7 @@ func TestConventionParameterFiles(t *testing.T) {
 			maps.Copy(all, common)
 			maps.Copy(all, test.others)
 
-			ws := loadFiles(t, all, workspace.Options{Named: strings.Fields(test.named)})
+			ws := loadFiles(t, all, workspace.Options{Named: strings.Fields(test.named), Open: open})
 			test.want.check(t, ws)
 
 			target := ""

@@ -66,12 +66,7 @@ func (l *loader) mayDelegate(file *syntax.File) bool {
 	_, hasExtension := file.Lookup("radius").(*syntax.Opaque)
 	usesRadius := hasExtension || declares(file, IsOfficialType)
 
-	// rad deploy supplies this parameter, so it needs no default.
-	environment, _ := file.Lookup("environment").(*syntax.Param)
-	requiresEnvironment := environment != nil && environment.Default == nil
-	onlyPassesItOn := requiresEnvironment && len(syntax.DeclsOf[*syntax.Resource](file)) == 0
-
-	return hasUnreadableModule && (usesRadius || onlyPassesItOn)
+	return hasUnreadableModule && usesRadius
 }
 
 func isPublicAzureModule(m *syntax.Module) bool {
@@ -133,9 +128,15 @@ func anyDeploys(files []*syntax.File, resourceTypes ...string) bool {
 // parameter files. An ignored file counts too: if the user takes it for an application, no sample
 // must be shown in its place.
 func (l *loader) findNamedApplications(files []*syntax.File, parameters map[*syntax.File][]parameterFile) {
+	if len(l.named) == 0 {
+		return
+	}
+
+	isPartOfPlatform := l.platformParts()
+
 	for _, file := range files {
 		isNamed := l.named[nameOf(file)] || len(l.namedAmong(parameters[file])) > 0
-		if !isNamed || l.roleOf(file) == rolePlatform {
+		if !isNamed || isPartOfPlatform[file] {
 			continue
 		}
 
@@ -149,13 +150,46 @@ func (l *loader) findNamedApplications(files []*syntax.File, parameters map[*syn
 	}
 }
 
-// Applications returns the entrypoints to render: those that have resources or, if
-// [Workspace.NamedApplications] is not empty, only those of them that the user named.
-func (w *Workspace) Applications() []*Entrypoint {
-	onlyNamed := len(w.NamedApplications) > 0
+// platformParts returns the platform files, and their modules and imports at any depth.
+func (l *loader) platformParts() map[*syntax.File]bool {
+	parts := map[*syntax.File]bool{}
 
-	return slices.DeleteFunc(slices.Clone(w.Entrypoints), func(e *Entrypoint) bool {
-		isNamed := w.named[nameOf(e.File)] || w.named[e.ParameterFile]
-		return !e.HasResources || (onlyNamed && !isNamed)
-	})
+	var add func(*syntax.File)
+
+	add = func(file *syntax.File) {
+		if parts[file] {
+			return
+		}
+
+		parts[file] = true
+
+		for _, part := range slices.Concat(l.modulesOf(file), l.importsOf(file)) {
+			add(part)
+		}
+	}
+
+	for _, file := range l.Bicep {
+		if !parts[file] && l.roleOf(file) == rolePlatform {
+			add(file)
+		}
+	}
+
+	return parts
+}
+
+// Applications divides the entrypoints that have resources into those to render and the others. All
+// are rendered unless there are [Workspace.NamedApplications], and then only those that the user
+// named.
+func (w *Workspace) Applications() (shown, hidden []*Entrypoint) {
+	for _, e := range w.Entrypoints {
+		switch {
+		case !e.HasResources:
+		case len(w.NamedApplications) == 0, w.named[nameOf(e.File)], w.named[e.ParameterFile]:
+			shown = append(shown, e)
+		default:
+			hidden = append(hidden, e)
+		}
+	}
+
+	return shown, hidden
 }
