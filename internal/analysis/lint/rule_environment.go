@@ -33,7 +33,10 @@ func init() {
 			Severity: diag.Warning,
 			Doc: "The `properties` or the `recipePacks` of an environment are not a literal, " +
 				"so `rad deploy` silently replaces them, and the environment gets Radius's default pack. " +
-				"A function call, a condition, a loop, a spread, a parameter and most variables have that effect. " +
+				"Replaced `properties` lose their `providers` too. " +
+				"A function call, a condition, a loop, a spread and a parameter have that effect. " +
+				"So does a variable, such as `var packs = [pack.id]`, unless it reads the output of a module " +
+				"or a property of a resource other than `id` and `name`. " +
 				"An environment in a module is not affected.",
 			Causes: []error{workspace.ErrComputedPacks},
 		},

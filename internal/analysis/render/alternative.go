@@ -11,29 +11,29 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/bicep/syntax"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/schema"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/source"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/workspace"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
 // checkAlternatives validates the resources and branches that other values of the parameters would
-// select. It evaluates the entrypoint as if no parameter had a default, and returns that deployment.
-func checkAlternatives(ws *workspace.Workspace, entrypoint *workspace.Entrypoint, t target) *deployment {
-	d := newDeployment(ws, entrypoint, t)
+// select. It repeats a deployment as if no parameter had a default, and returns the new one.
+func checkAlternatives(original *deployment) *deployment {
+	entrypoint := original.entrypoint
+	d := newDeployment(original.ws, entrypoint, original.injection, original.target)
 
-	// Without parameters, conditions hardly ever have two outcomes.
+	config := d.evalConfig()
+	config.IgnoreDefaults = true
+
+	// Without parameters that the user sets, conditions hardly ever have two outcomes.
 	hasChoices := slices.ContainsFunc(entrypoint.File.Decls, func(decl syntax.Decl) bool {
 		_, isParam := decl.(*syntax.Param)
 		_, isModule := decl.(*syntax.Module)
 
-		return isModule || (isParam && decl.Symbol() != "environment" && decl.Symbol() != "application")
+		return isModule || (isParam && config.Implicit[decl.Symbol()] == nil)
 	})
 	if !hasChoices {
 		return d
 	}
-
-	config := d.evalConfig()
-	config.IgnoreDefaults = true
 
 	var diags diag.Diagnostics
 

@@ -50,6 +50,12 @@ func TestRecipeLookup(t *testing.T) {
 	}
 }
 
+// Whether a resource has a recipe is for the deployment that enables it to say.
+func TestResourceThatADefaultDisablesNeedsNoRecipe(t *testing.T) {
+	platform := packFor("queues", "") + environmentWith("prod", "recipePacks: [queues.id]")
+	checkProblems(t, loadApplication(t, cacheIf("blank != ''", "db", ""), platform, ""), "", "prod")
+}
+
 const environmentID = "/planes/radius/local/resourceGroups/g/providers/Radius.Core/environments/"
 
 func TestSelectorMustMatchSomeResource(t *testing.T) {

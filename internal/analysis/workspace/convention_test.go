@@ -48,6 +48,8 @@ func TestConventionWhatABicepFileIs(t *testing.T) {
 		local     = "module m 'module.bicep' = {}\n"
 	)
 
+	existing := func(resource string) string { return strings.Replace(resource, "=", "existing =", 1) }
+
 	application, environment := coreResource("applications", "shop", ""), environmentWith("")
 	official, custom := resourceOf("r", "Radius.Data/redisCaches"), resourceOf("r", "Other.Data/queues")
 
@@ -66,6 +68,9 @@ func TestConventionWhatABicepFileIs(t *testing.T) {
 		{name: "only settings", code: coreResource("terraformSettings", "s", ""), want: "platform"},
 		{name: "an environment and resources", code: environment + official, want: "platform with resources"},
 		{name: "an environment and an unreadable module", code: environment + private, want: "platform with resources"},
+
+		{name: "an existing application", code: existing(application) + environment, want: "platform"},
+		{name: "an existing environment", code: existing(environment) + official, want: "application"},
 
 		{name: "resources", code: official, want: "application"},
 		{name: "older resources", code: resourceOf("r", "Applications.Core/containers"), want: "application"},
@@ -160,6 +165,7 @@ func TestConventionParameterFiles(t *testing.T) {
 	second := files{"app.next.bicep": "param size string\n" + application}
 	noApplication := files{"app.bicep": "", "app-module.bicep": ""}
 	brokenApplication := files{"app.bicep": application + "param zone string ="}
+	extending := files{"app.bicepparam": using + "extends 'p.bicepparam'"}
 	near := files{"near/pack.bicep": "param size string\n" + cachePack("m")}
 	zone, other := strings.Replace(size, "SIZE", "zone", 1), strings.Replace(size, "SIZE", "other", 1)
 
@@ -179,6 +185,7 @@ func TestConventionParameterFiles(t *testing.T) {
 		others         files
 		named          string // the names, separated by spaces
 		target         string
+		isBase         bool // whether another parameter file extends it
 		want           outcome
 		advice         string
 	}{
@@ -196,6 +203,7 @@ func TestConventionParameterFiles(t *testing.T) {
 		{file: "p.bicepparam", contents: "using 'azure/main.bicep'\nparam zone = 1"},
 		{file: "p.bicepparam", contents: "using none"},
 		{file: "p.bicepparam", contents: "using none", named: "p.bicepparam", want: fails},
+		{file: "p.bicepparam", contents: "using none", others: extending, named: "p.bicepparam", isBase: true},
 		{file: "p.bicepparam", contents: "using 'br:a.io/m:1'\nparam size ="},
 		{file: "p.bicepparam", contents: "using 'br:a.io/m:1'", named: "p.bicepparam", want: fails},
 
@@ -272,7 +280,7 @@ func TestConventionParameterFiles(t *testing.T) {
 			}
 
 			expect(t, "target", target, test.target)
-			expect(t, "file is used", ws.UsedFiles()[test.file], target != "" || test.want != outcome{})
+			expect(t, "file is used", ws.UsedFiles()[test.file], target != "" || test.isBase || test.want != outcome{})
 
 			for _, p := range ws.Problems {
 				if !strings.Contains(p.Text(), test.advice) || strings.Contains(p.Text(), "command line") {
@@ -357,6 +365,17 @@ func TestConventionDeclarationsWithTheSameName(t *testing.T) {
 			})
 		}
 	}
+
+	t.Run("another parameter file makes no other declaration", func(t *testing.T) {
+		ws := loadFiles(t, files{
+			"pack.bicep":      "param v string\n" + cachePack("${v}"),
+			"pack.bicepparam": "using 'pack.bicep'\nparam v = 'a'",
+			"next.bicepparam": "using 'pack.bicep'\nparam v = 'b'",
+		}, workspace.Options{})
+
+		expect(t, "packs", len(ws.Packs), 2)
+		expect(t, "has a note", workspace.Shadowed(ws.Packs[0], ws.Packs) != nil, false)
+	})
 
 	t.Run("the same deployment before the same directory", func(t *testing.T) {
 		ws := loadFiles(t, files{

@@ -35,6 +35,12 @@ func IsPlatformType(name string) bool {
 	return strings.EqualFold(name, PackType) || strings.EqualFold(name, EnvironmentType)
 }
 
+// IsEnvironmentType reports whether a resource type is that of an environment, in Radius.Core or in
+// Applications.Core.
+func IsEnvironmentType(name string) bool {
+	return strings.EqualFold(name, EnvironmentType) || strings.EqualFold(name, legacyEnvironmentType)
+}
+
 // foreignType matches the resource types of Azure, AWS and Kubernetes, and those of other Bicep
 // extensions, which have no namespace.
 var foreignType = regexp.MustCompile(`^(?i:Microsoft\.|AWS\.)|^[a-z0-9.-]*(?:/|$)|^\w+$`)

@@ -12,18 +12,33 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
-// rad deploy looks for the packs of an environment in the compiled template, before anything is
-// evaluated (setupRecipePackForEnvironment in pkg/cli/cmd/deploy/deploy.go). Unless "properties"
-// compiles to a JSON object and "recipePacks" to a JSON array, it substitutes the default pack. This
-// file predicts from the syntax what Bicep compiles them to.
+// defaultPack is the name of the pack that Radius installs, with recipes for its own types.
+const defaultPack = "default"
 
-// checkLiteralPacks reports an environment whose packs rad deploy certainly replaces. It does not
-// look into modules, and neither does rad deploy.
+// applyDefaultPack decides whether rad deploy gives an environment the default pack, as
+// setupRecipePackForEnvironment does in pkg/cli/cmd/deploy/deploy.go of Radius. That function sees
+// only the top level of the compiled template, before anything is evaluated. It substitutes the
+// default pack unless "properties" is a JSON object, and "recipePacks" a JSON array with an element.
+//
+// Where that discards what the author wrote, the environment gets a problem instead, and is checked as
+// it is written. instance is nil for an environment in JSON, which counts as being at the top level.
+func (l *loader) applyDefaultPack(e *Environment, instance *eval.Instance) {
+	if isInModule := instance != nil && instance.Parent != nil; isInModule {
+		return
+	}
+
+	e.getsDefaultPack = value.IsBlank(e.Properties.Get("recipePacks").Value)
+
+	if instance != nil {
+		l.checkLiteralPacks(e, instance)
+	}
+}
+
+// checkLiteralPacks reports an environment whose properties or packs rad deploy certainly discards. It
+// predicts from the syntax what Bicep compiles them to.
 func (l *loader) checkLiteralPacks(e *Environment, instance *eval.Instance) {
 	list := value.Lookup(e.Properties.Value, "recipePacks")
-
-	hasOwnError := eval.Diagnostic(list) != nil || packWithID(list) != nil
-	if instance.Parent != nil || hasOwnError {
+	if hasOwnError := eval.Diagnostic(list) != nil || packWithID(list) != nil; hasOwnError {
 		return
 	}
 
@@ -37,13 +52,13 @@ func (l *loader) checkLiteralPacks(e *Environment, instance *eval.Instance) {
 	packs := propertyOf(object, "recipePacks")
 
 	switch {
-	case value.IsBlank(list) && !dependsOn[*syntax.Param](file, packs):
-		// The environment is meant to get the default pack.
-
 	case properties != nil && object == nil:
 		l.report(e.Owner, diag.Errorf(ErrComputedPacks, properties.Range(),
 			"The properties are not an object literal, so rad deploy discards them, and gives the environment "+
 				"the default pack. Write the object here, without a spread. Only its values can be computed."))
+
+	case value.IsBlank(list) && !dependsOn[*syntax.Param](file, packs):
+		// The environment is meant to get the default pack.
 
 	case packs != nil && literalOf(file, packs) == nil:
 		l.report(e.Owner, diag.Errorf(ErrComputedPacks, packs.Range(),
@@ -115,13 +130,14 @@ func withoutAny(expr syntax.Expr) syntax.Expr {
 }
 
 // mayBeInlined reports whether Bicep may put the value of a variable in place of each reference to
-// it. It does so if the value depends on a deployed resource or module.
+// it. It does so if the value needs the result of deploying a resource or a module.
 func mayBeInlined(file *syntax.File, variable *syntax.Var) bool {
 	return dependsOn[*syntax.Resource](file, variable.Value) || dependsOn[*syntax.Module](file, variable.Value)
 }
 
 // dependsOn reports whether an expression of a file refers to a declaration of type T, itself or
-// through variables. The expression may be nil.
+// through variables. The expression may be nil. The ID and the name of a resource or a module do not
+// count, because they are known before it is deployed.
 func dependsOn[T syntax.Decl](file *syntax.File, expr syntax.Expr) bool {
 	found, visited := false, map[*syntax.Var]bool{}
 
@@ -139,10 +155,48 @@ func dependsOn[T syntax.Decl](file *syntax.File, expr syntax.Expr) bool {
 			}
 		}
 
-		return !found
+		return !found && !selectsIDOrName(file, expr)
 	}
 
 	syntax.Inspect(expr, visit)
 
 	return found
+}
+
+// selectsIDOrName reports whether an expression has the form pack.id or packs[0].name, with the symbol
+// of a resource or a module.
+func selectsIDOrName(file *syntax.File, expr syntax.Expr) bool {
+	access, ok := expr.(*syntax.Access)
+	if !ok || !slices.Contains([]string{"id", "name"}, keyOf(access)) {
+		return false
+	}
+
+	base := access.Base
+	if iteration, ok := base.(*syntax.Access); ok && keyOf(iteration) == "" {
+		base = iteration.Base
+	}
+
+	symbol, ok := base.(*syntax.Ident)
+	if !ok {
+		return false
+	}
+
+	switch file.Lookup(symbol.Name).(type) {
+	case *syntax.Resource, *syntax.Module:
+		return true
+	default:
+		return false
+	}
+}
+
+// keyOf returns the key that an access selects, or "" if that is not a constant string.
+func keyOf(access *syntax.Access) string {
+	literal, ok := access.Key.(*syntax.String)
+	if !ok {
+		return ""
+	}
+
+	key, _ := literal.Constant()
+
+	return key
 }
