@@ -5,6 +5,7 @@ package lint_test
 
 import (
 	"cmp"
+	"errors"
 	"maps"
 	"path"
 	"regexp"
@@ -16,6 +17,7 @@ import (
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/lint"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/render"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/workspace"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/fixture"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
@@ -59,7 +61,14 @@ func TestRenderFailsWheneverCheckDoes(t *testing.T) {
 		report, _ := lint.Check(ws, lint.Options{Environments: []string{environment}})
 		preview := lint.Render(ws, render.Options{Environment: environment, Display: true})
 
-		if report.Findings.HasErrors() && preview.Calls != nil {
+		// A pack whose name is damaged is no longer part of the deployment, and the result says so.
+		lacksRecipe := slices.ContainsFunc(preview.Omissions, func(o render.Omission) bool {
+			return o.Kind == render.NoRecipe
+		})
+		isAboutName := func(d *diag.Diagnostic) bool { return errors.Is(d, workspace.ErrInvalidCoreResource) }
+		isUnusedPack := lacksRecipe && slices.ContainsFunc(report.Findings, isAboutName)
+
+		if report.Findings.HasErrors() && preview.Calls != nil && !isUnusedPack {
 			t.Fatalf("render succeeds despite:\n%s", fixture.Lines(report.Findings...))
 		}
 
