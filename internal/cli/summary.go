@@ -54,6 +54,10 @@ func summarizeRendering(summary render.Summary) []string {
 		omitted = append(omitted, "Not used: "+listFirst(summary.NotUsed)+".")
 	}
 
+	for _, e := range summary.Unrelated {
+		omitted = append(omitted, "Nothing comes from "+describeEntrypoint(e)+".")
+	}
+
 	if len(omitted) > 0 {
 		lines = append(lines, strings.Join(omitted, " "))
 	}

@@ -39,9 +39,9 @@ var passwordFormats = []struct{ password, reference *regexp.Regexp }{
 		reference: regexp.MustCompile(`^` + variableReference + `@[^\s/@]*([\s/?#]|$)`),
 	},
 	{
-		// A space or an ampersand ends the password of a connection string only before another setting.
+		// In a connection string, a space, a comma or an ampersand ends it only before another setting.
 		password:  regexp.MustCompile(`(?i)(?:password|;\s*pwd|(?:account|access)key) *= *([^\s;&])`),
-		reference: regexp.MustCompile(`^` + variableReference + `(\s*(;|$)|[\s&]+[\w.-]+ *=)`),
+		reference: regexp.MustCompile(`^` + variableReference + `(\s*(;|$)|[\s,&]+[\w.-]+ *=)`),
 	},
 }
 

@@ -75,7 +75,7 @@ func TestVariableReferenceIsNotASecret(t *testing.T) {
 	references := []string{"$(DB_PASSWORD)", "${DB_PASSWORD}", "$(_1)"}
 	passwords := []string{
 		"x", "$PIN", "$(pin)", "${Pin}", "$(1)", "$()", "$(PIN}", "$$(PIN)", "${PIN:-x}", "$(PIN)$(PIN)",
-		"x$(PIN)", "$(PIN)x", "$(PIN)@x", "$(PIN)&x",
+		"x$(PIN)", "$(PIN)x", "$(PIN)@x", "$(PIN)&x", "$(PIN),x",
 	}
 
 	// Each %s is a password.
@@ -88,6 +88,7 @@ func TestVariableReferenceIsNotASecret(t *testing.T) {
 		"Server=db; Pwd = %s ; User Id=app",
 		"AccountKey=%s;AccountName=app",
 		"password=%s host=db",
+		"cache:6380,password=%s,ssl=True",
 		"password=%s\n",
 		"redis://:$(PIN)@a,redis://:%s@b",
 		"redis://:%s@a,redis://:$(PIN)@b",

@@ -36,7 +36,7 @@ func init() {
 				"Replaced `properties` lose their `providers` too. " +
 				"A function call, a condition, a loop, a spread and a parameter have that effect. " +
 				"So does a variable, such as `var packs = [pack.id]`, unless it reads the output of a module " +
-				"or a property of a resource other than `id` and `name`. " +
+				"or the `properties` of a resource. " +
 				"An environment in a module is not affected.",
 			Causes: []error{workspace.ErrComputedPacks},
 		},

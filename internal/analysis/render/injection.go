@@ -18,11 +18,11 @@ import (
 type injection struct {
 	// passesEnvironment reports whether "environment" gets the ID of the target. It does not if the
 	// name of a top-level environment uses that parameter. An ID cannot be part of a name, so such a
-	// file deploys only if rad deploy is told of no environment, and the default stands.
+	// file deploys only if rad deploy runs without an environment, and the parameter keeps its default.
 	passesEnvironment bool
 
-	// independent has the addresses of the resources whose property "environment" does not depend on
-	// that ID.
+	// independent has the addresses of the resources whose property "environment" is known not to
+	// depend on that ID. Any other resource is assumed to.
 	independent map[string]bool
 }
 
@@ -57,13 +57,16 @@ func newInjection(ws *workspace.Workspace, entrypoint *workspace.Entrypoint) inj
 			return injection{}
 		}
 
-		in.independent[instance.Address] = !dependsOnID(instance.Body().Get("properties").Get("environment").Value)
+		// The property is also absent if the ID decides on the properties as a whole.
+		written := instance.Body().Get("properties").Get("environment")
+		in.independent[instance.Address] = written.Exists() && !dependsOnID(written.Value)
 	}
 
 	return in
 }
 
 // parameters returns the values that rad deploy supplies when it deploys an entrypoint to a target.
+// They are the [eval.Config.Implicit] values.
 func (in injection) parameters(entrypoint *workspace.Entrypoint, t target) value.Map {
 	var name value.Value
 	if names := entrypoint.Applications; len(names) == 1 {

@@ -109,6 +109,16 @@ resource same 'Radius.Core/environments@2025-08-01-preview' existing = { name: l
 	}
 }
 
+func TestEachEnvironmentIsTriedIfItDecidesTheProperties(t *testing.T) {
+	const code = `resource db 'Acme.Data/caches@2026-01-01' = {
+  name: 'db'
+  properties: endsWith(environment, 'prod') ? { environment: environment, size: 'XL' } : { environment: environment }
+}`
+
+	platform := platformWith("") + environmentWith("dev", "recipePacks: [caches.id]")
+	checkProblems(t, loadApplication(t, code, platform, ""), "invalid resource at 'XL'")
+}
+
 // If rad deploy passes no ID, the user can set the parameter, and so enable other resources.
 func TestDefaultOfTheParameterEnvironmentHidesNoMistake(t *testing.T) {
 	code := "param environment string = 'dev'\n" +

@@ -22,10 +22,12 @@ type resource struct {
 	class class
 
 	// manifest is nil if the workspace lacks the type. schema is also nil if the type lacks the API
-	// version, or if there is a tie: the error for two definitions that are equally near.
+	// version, or if tie is set.
 	manifest *resourcetype.Type
 	schema   *schema.Schema
-	tie      *diag.Diagnostic
+
+	// tie is the error for two equally near definitions of the type, or nil.
+	tie *diag.Diagnostic
 
 	// id is the ID of the resource, or nil if nothing is known.
 	id value.Value

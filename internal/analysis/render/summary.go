@@ -9,8 +9,9 @@ import (
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/workspace"
 )
 
-// A Summary says which files a result comes from, and which were read but left out. No convention
-// fits every repository, so only the user can tell whether these are the right ones.
+// A Summary names the entrypoints, environments and packs that a result comes from, and the files that
+// were read but left out. No convention fits every repository, so only the user can tell whether these
+// are the right ones.
 type Summary struct {
 	// Shown has an element for each entrypoint that was rendered.
 	Shown []Sources
@@ -20,6 +21,10 @@ type Summary struct {
 
 	// NotUsed is [workspace.Workspace.UnusedParameterFiles].
 	NotUsed []string
+
+	// Unrelated lists the entrypoints whose parameter file the user named, although no resource,
+	// environment or recipe of the result comes from them.
+	Unrelated []*workspace.Entrypoint
 }
 
 // Sources lists the declarations that the resources of one entrypoint were rendered with, in the
@@ -27,7 +32,7 @@ type Summary struct {
 type Sources struct {
 	Entrypoint *workspace.Entrypoint
 
-	// Empty reports whether it has no resource to show.
+	// Empty reports whether the entrypoint has no resource to show.
 	Empty bool
 
 	// Environments lists the environments of the resources. One that is not in the files has only a
@@ -71,27 +76,27 @@ func (s Sources) hasEnvironment(e *workspace.Environment) bool {
 	})
 }
 
-// addOmitted sets NotShown and NotUsed, once Shown is complete. hidden lists the entrypoints that
-// were not rendered.
-func (s *Summary) addOmitted(ws *workspace.Workspace, hidden []*workspace.Entrypoint) {
-	isUsed := map[*workspace.Entrypoint]bool{}
-
-	for _, sources := range s.Shown {
-		isUsed[sources.Entrypoint] = true
-
-		for _, environment := range sources.Environments {
-			isUsed[environment.Entrypoint] = true
-		}
-
-		for _, pack := range sources.Packs {
-			isUsed[pack.Entrypoint] = true
-		}
-	}
-
+// complete sets the other fields once Shown is final. hidden lists the entrypoints that were not
+// rendered.
+func (s *Summary) complete(ws *workspace.Workspace, hidden []*workspace.Entrypoint) {
 	for _, e := range hidden {
 		s.NotShown = append(s.NotShown, e.File.Source.Name)
 	}
 
 	s.NotShown = slices.Compact(s.NotShown) // a file has an entrypoint for each parameter file
-	s.NotUsed = ws.UnusedParameterFiles(isUsed)
+	s.NotUsed = ws.UnusedParameterFiles()
+
+	for _, e := range ws.Entrypoints {
+		comesFrom := func(sources Sources) bool { return sources.includes(e) }
+		if ws.IsNamed(e.ParameterFile) && !slices.ContainsFunc(s.Shown, comesFrom) {
+			s.Unrelated = append(s.Unrelated, e)
+		}
+	}
+}
+
+// includes reports whether an entrypoint is that of s, or declares one of its environments or packs.
+func (s Sources) includes(e *workspace.Entrypoint) bool {
+	return s.Entrypoint == e ||
+		slices.ContainsFunc(s.Environments, func(env *workspace.Environment) bool { return env.Entrypoint == e }) ||
+		slices.ContainsFunc(s.Packs, func(pack *workspace.Pack) bool { return pack.Entrypoint == e })
 }

@@ -136,7 +136,7 @@ func TestConventionNamedFiles(t *testing.T) {
 		"inner-module.bicep": "", "app-module.bicep": "", "app-import.bicep": "", "ignored.bicep": "",
 	}
 
-	// Each named file hides so many of the two applications.
+	// want is the number of applications that naming the file hides.
 	for named, want := range map[string]int{
 		"env.bicep": 0, "module.bicep": 0, "import.bicep": 0, "nested-import.bicep": 0, "module-import.bicep": 0,
 		"inner.bicep": 0, "inner-module.bicep": 0,

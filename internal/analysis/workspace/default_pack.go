@@ -15,19 +15,19 @@ import (
 // defaultPack is the name of the pack that Radius installs, with recipes for its own types.
 const defaultPack = "default"
 
-// applyDefaultPack decides whether rad deploy gives an environment the default pack, as
+// decideDefaultPack decides whether rad deploy gives an environment the default pack, as
 // setupRecipePackForEnvironment does in pkg/cli/cmd/deploy/deploy.go of Radius. That function sees
 // only the top level of the compiled template, before anything is evaluated. It substitutes the
 // default pack unless "properties" is a JSON object, and "recipePacks" a JSON array with an element.
 //
 // Where that discards what the author wrote, the environment gets a problem instead, and is checked as
 // it is written. instance is nil for an environment in JSON, which counts as being at the top level.
-func (l *loader) applyDefaultPack(e *Environment, instance *eval.Instance) {
+func (l *loader) decideDefaultPack(e *Environment, instance *eval.Instance) {
 	if isInModule := instance != nil && instance.Parent != nil; isInModule {
 		return
 	}
 
-	e.getsDefaultPack = value.IsBlank(e.Properties.Get("recipePacks").Value)
+	e.defaultPackAdded = value.IsBlank(e.Properties.Get("recipePacks").Value)
 
 	if instance != nil {
 		l.checkLiteralPacks(e, instance)
@@ -136,8 +136,8 @@ func mayBeInlined(file *syntax.File, variable *syntax.Var) bool {
 }
 
 // dependsOn reports whether an expression of a file refers to a declaration of type T, itself or
-// through variables. The expression may be nil. The ID and the name of a resource or a module do not
-// count, because they are known before it is deployed.
+// through variables. The expression may be nil. It skips any part that [selectsIDOrName], because
+// the ID and the name of a resource or a module are known before it is deployed.
 func dependsOn[T syntax.Decl](file *syntax.File, expr syntax.Expr) bool {
 	found, visited := false, map[*syntax.Var]bool{}
 

@@ -136,11 +136,13 @@ func (l *loader) findNamedApplications(files []*syntax.File, parameters map[*syn
 
 	for _, file := range files {
 		isNamed := l.named[nameOf(file)] || len(l.namedAmong(parameters[file])) > 0
-		if !isNamed || isPartOfPlatform[file] {
+		if !isNamed || l.roleOf(file) == rolePlatform {
 			continue
 		}
 
-		l.NamedApplications = append(l.NamedApplications, nameOf(file))
+		if !isPartOfPlatform[file] {
+			l.NamedApplications = append(l.NamedApplications, nameOf(file))
+		}
 
 		if root := l.rootOf[file]; root != nil && root != file && !l.named[nameOf(root)] {
 			l.report(nil, diag.Errorf(ErrCaveat, diag.Range{},
@@ -176,6 +178,9 @@ func (l *loader) platformParts() map[*syntax.File]bool {
 
 	return parts
 }
+
+// IsNamed reports whether a file is among [Options.Named].
+func (w *Workspace) IsNamed(name string) bool { return w.named[name] }
 
 // Applications divides the entrypoints that have resources into those to render and the others. All
 // are rendered unless there are [Workspace.NamedApplications], and then only those that the user
