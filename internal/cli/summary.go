@@ -40,10 +40,14 @@ func summarize(files int, report lint.Report) string {
 
 // summarizeRendering returns a line for each file that is shown, and one for what is left out.
 func summarizeRendering(summary render.Summary) []string {
-	var lines, omitted []string
+	var lines, unrelated, omitted []string
 
 	for _, sources := range summary.Shown {
 		lines = append(lines, describeSources(sources))
+	}
+
+	for _, e := range summary.Unrelated {
+		unrelated = append(unrelated, describeEntrypoint(e))
 	}
 
 	if len(summary.NotShown) > 0 {
@@ -54,8 +58,8 @@ func summarizeRendering(summary render.Summary) []string {
 		omitted = append(omitted, "Not used: "+listFirst(summary.NotUsed)+".")
 	}
 
-	for _, e := range summary.Unrelated {
-		omitted = append(omitted, "Nothing comes from "+describeEntrypoint(e)+".")
+	if len(unrelated) > 0 {
+		omitted = append(omitted, "Nothing comes from "+listFirst(unrelated)+".")
 	}
 
 	if len(omitted) > 0 {

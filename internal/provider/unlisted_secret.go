@@ -39,7 +39,7 @@ var passwordFormats = []struct{ password, reference *regexp.Regexp }{
 		reference: regexp.MustCompile(`^` + variableReference + `@[^\s/@]*([\s/?#]|$)`),
 	},
 	{
-		// In a connection string, a space, a comma or an ampersand ends it only before another setting.
+		// A space, comma or ampersand ends the password of a connection string only before another setting.
 		password:  regexp.MustCompile(`(?i)(?:password|;\s*pwd|(?:account|access)key) *= *([^\s;&])`),
 		reference: regexp.MustCompile(`^` + variableReference + `(\s*(;|$)|[\s,&]+[\w.-]+ *=)`),
 	},

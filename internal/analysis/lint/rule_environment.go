@@ -35,8 +35,8 @@ func init() {
 				"so `rad deploy` silently replaces them, and the environment gets Radius's default pack. " +
 				"Replaced `properties` lose their `providers` too. " +
 				"A function call, a condition, a loop, a spread and a parameter have that effect. " +
-				"So does a variable, such as `var packs = [pack.id]`, unless it reads the output of a module " +
-				"or the `properties` of a resource. " +
+				"So does a variable, such as `var packs = [pack.id]`, unless it needs the result " +
+				"of a deployment, such as the output of a module. " +
 				"An environment in a module is not affected.",
 			Causes: []error{workspace.ErrComputedPacks},
 		},

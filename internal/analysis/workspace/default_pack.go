@@ -136,8 +136,8 @@ func mayBeInlined(file *syntax.File, variable *syntax.Var) bool {
 }
 
 // dependsOn reports whether an expression of a file refers to a declaration of type T, itself or
-// through variables. The expression may be nil. It skips any part that [selectsIDOrName], because
-// the ID and the name of a resource or a module are known before it is deployed.
+// through variables. The expression may be nil. It skips any part for which [selectsIDOrName] is
+// true, because the ID and the name of a resource or a module are known before it is deployed.
 func dependsOn[T syntax.Decl](file *syntax.File, expr syntax.Expr) bool {
 	found, visited := false, map[*syntax.Var]bool{}
 
