@@ -220,8 +220,8 @@ func TestGuidesAcceptOneKindOfOmission(t *testing.T) {
 	w := newRunner(t).newWorkstation(t)
 	w.dir = copyExample(t, recipeExample)
 
-	writeFile(t, filepath.Join(w.dir, "app.bicep"),
-		"param environment string\nmodule m 'br:example.com/m:1' = { params: { environment: environment } }")
+	writeFile(t, filepath.Join(w.dir, "app.bicep"), "extension radius\nparam environment string\n"+
+		"module m 'br:example.com/m:1' = { params: { environment: environment } }")
 	w.mustFail(t, check+`grep -F '"not_checked": []'`, "Not checked: the resources of the Bicep module")
 	w.mustRun(t, check+filter)
 	w.mustFail(t, "rm .paramresolver.yaml\n"+check+filter, "Not checked: the module")
