@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/render"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/workspace"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/fixture"
 )
@@ -31,24 +30,25 @@ func TestComputedEnvironment(t *testing.T) {
 	}
 }
 
-// A resource is not tried in the environment of a project that defines its type differently.
-func TestEnvironmentOfAnotherProjectIsNotTried(t *testing.T) {
+// The recipe of a project that defines the type differently is skipped, unless its environment is the
+// only one.
+func TestEnvironmentOfAnotherProject(t *testing.T) {
 	other := strings.ReplaceAll(platformWith("parameters: { a: '{{$.zone}}' }"), "prod", "other")
 
 	for _, parameter := range []string{"environment", "unset"} {
-		ws, err := workspace.Load(fixture.Files(map[string]string{
-			"a/app.bicep":      "param " + parameter + " string\n" + cacheIn(parameter, ""),
-			"a/platform.bicep": platformWith(""),
-			"a/types.yaml":     cacheTypes,
-			"b/platform.bicep": other,
-			"b/types.yaml":     strings.Replace(cacheTypes, "size:", "zone:", 1),
-		}), workspace.Options{})
-		if err != nil {
-			t.Fatal(err)
-		}
+		for own, want := range map[string]string{platformWith(""): "", "": "recipe fails"} {
+			ws, err := workspace.Load(fixture.Files(map[string]string{
+				"a/app.bicep":      "param " + parameter + " string\n" + cacheIn(parameter, ""),
+				"a/platform.bicep": own,
+				"a/types.yaml":     cacheTypes,
+				"b/platform.bicep": other,
+				"b/types.yaml":     strings.Replace(cacheTypes, "size:", "zone:", 1),
+			}), workspace.Options{})
+			if err != nil {
+				t.Fatal(err)
+			}
 
-		if problems := render.Check(ws).Problems; len(problems) > 0 {
-			t.Errorf("%s: got %v, want no problems", parameter, problems)
+			checkProblems(t, ws, want)
 		}
 	}
 }
