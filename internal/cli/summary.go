@@ -40,33 +40,38 @@ func summarize(files int, report lint.Report) string {
 
 // summarizeRendering returns a line for each file that is shown, and one for what is left out.
 func summarizeRendering(summary render.Summary) []string {
-	var lines, unrelated, omitted []string
-
+	var lines []string
 	for _, sources := range summary.Shown {
 		lines = append(lines, describeSources(sources))
 	}
 
+	if leftOut := describeFilesLeftOut(summary); leftOut != "" {
+		lines = append(lines, leftOut)
+	}
+
+	return lines
+}
+
+// describeFilesLeftOut returns a sentence for each kind of file that adds nothing to a result, or "".
+func describeFilesLeftOut(summary render.Summary) string {
+	var sentences []string
+
+	add := func(start string, names []string) {
+		if len(names) > 0 {
+			sentences = append(sentences, start+" "+listFirst(names)+".")
+		}
+	}
+
+	var unrelated []string
 	for _, e := range summary.Unrelated {
 		unrelated = append(unrelated, describeEntrypoint(e))
 	}
 
-	if len(summary.NotShown) > 0 {
-		omitted = append(omitted, "Not shown: the resources of "+listFirst(summary.NotShown)+".")
-	}
+	add("Not shown: the resources of", summary.NotShown)
+	add("Not used:", summary.NotUsed)
+	add("Nothing comes from", unrelated)
 
-	if len(summary.NotUsed) > 0 {
-		omitted = append(omitted, "Not used: "+listFirst(summary.NotUsed)+".")
-	}
-
-	if len(unrelated) > 0 {
-		omitted = append(omitted, "Nothing comes from "+listFirst(unrelated)+".")
-	}
-
-	if len(omitted) > 0 {
-		lines = append(lines, strings.Join(omitted, " "))
-	}
-
-	return lines
+	return strings.Join(sentences, " ")
 }
 
 // describeSources returns a sentence such as:

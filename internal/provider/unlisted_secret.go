@@ -30,9 +30,14 @@ var (
 // variableReference matches $(NAME) and ${NAME}, which Kubernetes or a shell expands later.
 const variableReference = `\$(\([A-Z_][A-Z0-9_]*\)|\{[A-Z_][A-Z0-9_]*\})`
 
-// passwordFormats describes the passwords in URLs and in connection strings. The group of password
-// starts where a password does. From there, reference matches if all of it is a [variableReference].
-var passwordFormats = []struct{ password, reference *regexp.Regexp }{
+// passwordFormats describes the passwords in URLs and in connection strings.
+var passwordFormats = []struct {
+	// password matches a password with what precedes it. Its only group starts where the password does.
+	password *regexp.Regexp
+
+	// reference matches from that position if the whole password is a [variableReference].
+	reference *regexp.Regexp
+}{
 	{
 		// The password of a URL ends at the last @ before the path.
 		password:  regexp.MustCompile(`://[^\s/:]*:([^\s/@]+)@`),

@@ -37,14 +37,13 @@ func newInjection(ws *workspace.Workspace, entrypoint *workspace.Entrypoint) inj
 		return injection{}
 	}
 
-	in := injection{passesEnvironment: true, independent: map[string]bool{}}
-
-	probe := newDeployment(ws, entrypoint, in, target{
+	probe := newDeployment(ws, entrypoint, injection{passesEnvironment: true}, target{
 		environment: workspace.UndeclaredEnvironment(""),
 		id:          &value.Deferred{Source: "${environment}", Type: value.KindString, Reason: errInjected},
 		scope:       groupScope(""),
 	})
 
+	independent := map[string]bool{}
 	dependsOnID := func(v value.Value) bool { return errors.Is(value.FirstReason(v), errInjected) }
 
 	for _, instance := range eval.New(entrypoint.File, probe.evalConfig()).Instances() {
@@ -59,10 +58,10 @@ func newInjection(ws *workspace.Workspace, entrypoint *workspace.Entrypoint) inj
 
 		// The property is also absent if the ID decides on the properties as a whole.
 		written := instance.Body().Get("properties").Get("environment")
-		in.independent[instance.Address] = written.Exists() && !dependsOnID(written.Value)
+		independent[instance.Address] = written.Exists() && !dependsOnID(written.Value)
 	}
 
-	return in
+	return injection{passesEnvironment: true, independent: independent}
 }
 
 // parameters returns the values that rad deploy supplies when it deploys an entrypoint to a target.

@@ -76,9 +76,9 @@ func (s Sources) hasEnvironment(e *workspace.Environment) bool {
 	})
 }
 
-// complete sets the other fields once Shown is final. hidden lists the entrypoints that were not
+// addLeftOut sets the other fields once Shown is final. hidden lists the entrypoints that were not
 // rendered.
-func (s *Summary) complete(ws *workspace.Workspace, hidden []*workspace.Entrypoint) {
+func (s *Summary) addLeftOut(ws *workspace.Workspace, hidden []*workspace.Entrypoint) {
 	for _, e := range hidden {
 		s.NotShown = append(s.NotShown, e.File.Source.Name)
 	}
