@@ -165,8 +165,10 @@ func TestDiagnosticsHideListedParameters(t *testing.T) {
 		masked = `{{context.resource.properties.teir == *** ? *** : ***}}`
 
 		listed  = "Part of the parameter is hidden, because it is listed in sensitive_parameters."
-		unknown = "Part of the parameter is hidden, because sensitive_parameters is not known yet: " +
-			"to see it, set that argument to a literal list of the parameters that hold secrets."
+		unknown = "Part of the parameter is hidden, because sensitive_parameters is not known yet. " +
+			"To see the hidden text, temporarily set that argument to a literal list of the parameters " +
+			"that hold secrets. Restore the computed list once the problem is fixed, " +
+			"or plans will show any secret that is added later."
 	)
 
 	nested, unknownList := object{"KEY": rule}, unknownOf(tftypes.Set{ElementType: tftypes.String})
