@@ -167,6 +167,8 @@ func TestConventionParameterFiles(t *testing.T) {
 	brokenApplication := files{"app.bicep": application + "param zone string ="}
 	extending := files{"app.bicepparam": using + "extends 'p.bicepparam'"}
 	near := files{"near/pack.bicep": "param size string\n" + cachePack("m")}
+	blog := files{"blog/app.bicep": "param size string\nparam other string\n" + application}
+	sibling := files{"blog.bicep": blog["blog/app.bicep"]}
 	zone, other := strings.Replace(size, "SIZE", "zone", 1), strings.Replace(size, "SIZE", "other", 1)
 
 	open := func(name string) (*source.File, error) {
@@ -247,6 +249,26 @@ func TestConventionParameterFiles(t *testing.T) {
 			want: undeclared,
 		},
 		{file: "p.json", contents: size + "}", named: "p.json", target: "app.bicep", want: broken},
+
+		// It is an error if another application is nearer. If you name applications, only those count.
+		{
+			file: "p.json", contents: other, others: blog, named: "p.json", target: "blog/app.bicep", want: undeclared,
+			advice: `"app.bicep" has no parameter "other". To use this file for "blog/app.bicep"`,
+		},
+		{
+			file: "blog/p.json", contents: other, others: blog, named: "blog/p.json app.bicep",
+			target: "blog/app.bicep", want: undeclared, advice: `"app.bicep" has no parameter "other"`,
+		},
+		{
+			file: "p.json", contents: other, others: blog, named: "p.json app.bicep blog/app.bicep",
+			target: "blog/app.bicep", want: undeclared, advice: `"app.bicep" has no parameter "other"`,
+		},
+		{file: "p.json", contents: other, others: blog, named: "p.json blog/app.bicep", target: "blog/app.bicep"},
+		{file: "blog/p.json", contents: other, others: blog, named: "blog/p.json", target: "blog/app.bicep"},
+
+		// The parameters decide between equally near applications, and for a platform file.
+		{file: "p.json", contents: other, others: sibling, named: "p.json", target: "blog.bicep"},
+		{file: "blog/p.json", contents: zone, others: blog, named: "blog/p.json", target: "env.bicep"},
 
 		// An unused JSON file gets a warning, unless an ignored Bicep file is nearer.
 		{file: "parameters.json", contents: size, want: unpaired, advice: `"NAME.*.json"`},
