@@ -87,7 +87,7 @@ func describeSources(sources render.Sources) string {
 	for _, pack := range sources.Packs {
 		location := locate(pack.Declaration)
 		if !pack.IsAttached() {
-			location += ", borrowed: no environment lists it"
+			location += ", borrowed: assumed to be in the environment"
 		}
 
 		packs = append(packs, fmt.Sprintf("%s (%s)", diag.Quote(pack.Name), location))
