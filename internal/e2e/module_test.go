@@ -284,3 +284,8 @@ func TestSecretsGuideShowsTheLineOfTheModule(t *testing.T) {
 	checkContains(t, readFile(t, "examples/drive-a-module/modules/services/main.tf"), line)
 	checkContains(t, readFile(t, "docs/guides/secrets.md"), line)
 }
+
+// A literal list that is left in place would show the next secret that a caller adds.
+func TestSecretsGuideSaysToRestoreTheComputedList(t *testing.T) {
+	checkContains(t, readFile(t, "docs/guides/secrets.md"), "Restore the computed list")
+}
