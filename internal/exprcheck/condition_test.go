@@ -4,10 +4,15 @@
 package exprcheck_test
 
 import (
+	"fmt"
+	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/exprcheck"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/fixture"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
 func TestConstantConditions(t *testing.T) {
@@ -43,5 +48,93 @@ func TestConstantConditionsReportsBothOperands(t *testing.T) {
 	diags := exprcheck.ConstantConditions(paramresolver.Scan("{{true && true ? context.resource.name : 1}}"))
 	if len(diags) != 2 {
 		t.Errorf("got %v, want two warnings", diags)
+	}
+}
+
+// abbreviations expands the paths in the tests of ||.
+var abbreviations = strings.NewReplacer(
+	"A", "context.resource.properties.a", "B", "context.resource.properties.b",
+	"NONE", "context.resource.properties.none", "LATER", "context.resource.properties.later",
+	"NAME", "context.resource.name", "DB", "context.resource.connections.db.name", "REGION", "context.aws.region",
+)
+
+// resolverWith returns a resolver whose context has the properties a and b, given as JSON.
+func resolverWith(t *testing.T, a, b string) paramresolver.Resolver {
+	t.Helper()
+
+	return paramresolver.Resolver{Context: fixture.Value(t, fmt.Sprintf(`{"resource": {
+		"name": "orders",
+		"properties": {"a": %s, "b": %s, "later": {"$unknown": "any"}},
+		"connections": {"db": {"name": "db"}}
+	}}`, a, b))}
+}
+
+func TestOrDefault(t *testing.T) {
+	const unknownString = `{"$unknown": "string"}`
+
+	tests := []struct {
+		expression, a, b string
+		warns            bool
+	}{
+		{"A || B", `"h"`, `"i"`, true},
+		{"A || B", `0`, `[]`, true},
+		{"A || (NONE || B)", `"h"`, `"i"`, true},
+		{"A || NAME", `null`, `null`, true},
+		{"A || NAME", unknownString, `null`, true},
+		{"A || REGION", `"h"`, `null`, true},
+		{"A || DB", `"h"`, `null`, true},
+		{"B ? A || NAME : 1", `"h"`, `true`, true},
+
+		// An operand is a bool, or may be one.
+		{"A || B", `false`, `"i"`, false},
+		{"A || NAME || B", `"h"`, `true`, false},
+		{"A || B", `null`, `"i"`, false},
+		{"A || DB", `null`, `null`, false},
+		{"A || B", unknownString, `"i"`, false},
+		{"A || NAME", `{"$unknown": "bool"}`, `null`, false},
+		{"LATER || NAME", `null`, `null`, false},
+
+		// It is not a result that joins only paths with ||.
+		{"NAME", `null`, `null`, false},
+		{"A && B", `"h"`, `"i"`, false},
+		{"A || B ? 1 : 2", `"h"`, `"i"`, false},
+		{"!(A || B)", `"h"`, `"i"`, false},
+		{"A || B || false", `"h"`, `"i"`, false},
+		{"A || B || A && B", `"h"`, `"i"`, false},
+
+		// The branch is not selected, or may not be.
+		{"B ? A || NAME : 1", `"h"`, `false`, false},
+		{"LATER ? A || NAME : 1", `"h"`, `null`, false},
+	}
+
+	for _, test := range tests {
+		input := value.String("{{" + abbreviations.Replace(test.expression) + "}}")
+
+		if diags := exprcheck.All(input, resolverWith(t, test.a, test.b).Read); (len(diags) == 1) != test.warns {
+			t.Errorf("%+v: got %v", test, diags)
+		}
+	}
+}
+
+func TestOrDefaultAdviceWorks(t *testing.T) {
+	input := abbreviations.Replace("{{NAME ? (A || B) || NAME : 1}}")
+	forms := regexp.MustCompile(`For a default, write (.*)\. For a bool, write (.*)\.$`)
+
+	for _, test := range []struct{ a, b, want string }{
+		{`"h"`, `"i"`, "h"}, {`null`, `"i"`, "i"}, {`""`, `null`, "orders"},
+	} {
+		resolver := resolverWith(t, test.a, test.b)
+
+		warning := exprcheck.All(value.String(input), resolver.Read)[0]
+		advice, span := forms.FindStringSubmatch(warning.Message), warning.Excerpt.Span
+
+		for i, want := range []value.Value{value.String(test.want), value.Bool(true)} {
+			pasted := value.String(input[:span.Start] + advice[i+1] + input[span.End:])
+
+			got, diags := resolver.Resolve(pasted)
+			if diags = append(diags, exprcheck.All(pasted, resolver.Read)...); got != want || len(diags) > 0 {
+				t.Errorf("%s with %+v = %v and %v, want %v and no warning", pasted, test, got, diags, want)
+			}
+		}
 	}
 }

@@ -9,39 +9,89 @@ import (
 	"strings"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/diag"
-	"github.com/paramresolver/terraform-provider-paramresolver/internal/recipecontext"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
 // This file builds the warnings of a [Resolver], and its advice about a null result. Nothing in it
 // affects a result.
 
-// suspectPaths are the paths that an evaluation has read, and that may deserve a warning.
-type suspectPaths struct {
-	unset        []*Path
-	falseStrings []*Path // whose value is the string "false"
+// observations are what an evaluation notices about the values that it reads.
+type observations struct {
+	unset    []*Path
+	warnings diag.Diagnostics // about the values that are set
 }
 
-// record adds a path if its value makes it a suspect.
-func (s *suspectPaths) record(path *Path, v value.Value) {
-	// The fields of an application that is not set are empty rather than null.
-	mayLackApplication := v == value.String("") && recipecontext.SectionOf(path.Text) == recipecontext.Application
-
+// record examines the value that an evaluation of e has read at a path.
+func (o *observations) record(e Expression, path *Path, v value.Value) {
 	switch {
-	case value.IsNull(v) || mayLackApplication:
-		s.unset = append(s.unset, path)
-	case v == value.String("false"):
-		s.falseStrings = append(s.falseStrings, path)
+	case value.IsNull(v) || v == value.String("") && path.isOfApplication():
+		o.unset = append(o.unset, path)
+
+	case isMeantAsFalse(e.Root, path, v):
+		o.warnings = append(o.warnings, e.Warnf(path.Span(), "%s is a string, and every non-empty string is true. "+
+			"CSV has only strings, and a variable of type map(any) can turn a bool into one. "+
+			"Pass a bool, or compare the path with a string. To test whether it is set, write != null.", path.Text))
+
+	case lacksQuotes(e.Root, path, v):
+		o.warnings = append(o.warnings, e.Warnf(path.Span(), "%s is %s in this context, "+
+			"and does not equal the string. Put the value in quotes, or compare the path with %[2]s.",
+			path.Text, diag.KindName(v.Kind())))
 	}
 }
 
-// warnings returns the warnings about the suspects of an evaluation of e.
-func (s *suspectPaths) warnings(e Expression, hints *advisor) diag.Diagnostics {
-	return append(hints.misspellingWarnings(s.unset), stringConditionWarnings(e, s.falseStrings)...)
+// isMeantAsFalse reports whether path is a condition, and its value v a string that stands for false.
+func isMeantAsFalse(root Node, path *Path, v value.Value) bool {
+	text, _ := v.(value.String)
+
+	spells := func(word string) bool { return strings.EqualFold(word, string(text)) }
+	if !slices.ContainsFunc([]string{"false", "no", "off", "0"}, spells) {
+		return false
+	}
+
+	// In x ? x : DEFAULT, any of them but "false" may be a value in its own right.
+	isPassedOn := slices.ContainsFunc(All[*Ternary](root), func(t *Ternary) bool {
+		then, ok := t.Then.(*Path)
+		return ok && t.Condition == path && then.Text == path.Text
+	})
+
+	return slices.Contains(conditions(root), Node(path)) && (text == "false" || !isPassedOn)
 }
 
-// misspellingWarnings warns once about each unset path that looks misspelled. Such a path silently
-// changes the result of a condition.
+// lacksQuotes reports whether path is compared with a string that differs from its value v only
+// because v was written without quotes, as in the YAML "version: 8.0" for version == "8.0".
+func lacksQuotes(root Node, path *Path, v value.Value) bool {
+	if v.Kind() != value.KindNumber && v.Kind() != value.KindBool {
+		return false
+	}
+
+	isMissed := func(literal Node) bool {
+		text, ok := LiteralValue(literal).(value.String)
+		return ok && value.Equal(decodeYAML(string(text)), v) && !LooseEqual(text, v)
+	}
+
+	return slices.ContainsFunc(All[*Comparison](root), func(c *Comparison) bool {
+		return c.Left == path && isMissed(c.Right) || c.Right == path && isMissed(c.Left)
+	})
+}
+
+// decodeYAML returns the bool or decimal number that Terraform's yamldecode makes of text, or null.
+func decodeYAML(text string) value.Value {
+	switch text {
+	case "y", "Y", "yes", "Yes", "YES", "on", "On", "ON", "true", "True", "TRUE":
+		return value.Bool(true)
+	case "n", "N", "no", "No", "NO", "off", "Off", "OFF", "false", "False", "FALSE":
+		return value.Bool(false)
+	}
+
+	if number, ok := value.ParseNumber(text); ok {
+		return number
+	}
+
+	return value.Null{}
+}
+
+// misspellingWarnings warns once about each unset path that seems meant for a value of the context.
+// Such a path silently changes the result of a condition.
 func (a *advisor) misspellingWarnings(unset []*Path) diag.Diagnostics {
 	var diags diag.Diagnostics
 
@@ -50,21 +100,6 @@ func (a *advisor) misspellingWarnings(unset []*Path) diag.Diagnostics {
 			warning := f.diagnostic(path, path.Text+" is not set.")
 			warning.Severity = diag.Warning
 			diags = append(diags, warning)
-		}
-	}
-
-	return diags
-}
-
-// stringConditionWarnings warns about those of the paths that e uses as a condition.
-func stringConditionWarnings(e Expression, falseStrings []*Path) diag.Diagnostics {
-	var diags diag.Diagnostics
-
-	for _, path := range falseStrings {
-		if slices.Contains(conditions(e.Root), Node(path)) {
-			diags = append(diags, e.Warnf(path.Span(), "%s is a string, and every non-empty string is true. "+
-				"A variable of type map(any) can turn a bool into a string. "+
-				"Pass a bool, or write == true to test the value, or != null to test whether it is set.", path.Text))
 		}
 	}
 
@@ -92,10 +127,10 @@ func (a *advisor) nullResultError(branch Node) *diag.Diagnostic {
 	return f.diagnostic(path, path.Text+" is not set, and a parameter cannot be null.")
 }
 
-// IsMangledInString reports whether the string form of a known value is one that modules cannot
-// read: that of a collection, or of a number with an exponent.
+// IsMangledInString reports whether the string form of a value is certainly one that modules cannot
+// read: that of a collection, even an unknown one, or of a known number with an exponent.
 func IsMangledInString(v value.Value) bool {
-	if v.Kind() == value.KindNumber {
+	if v.Kind() == value.KindNumber && value.IsKnown(v) {
 		return strings.Contains(value.Format(v), "e")
 	}
 

@@ -49,7 +49,8 @@
 // An unset property is null, even below another unset one, and so is every field of a connection
 // that the resource does not have. A property whose name is the whole path, including its dots,
 // takes precedence over nested keys. Without an application, its name and ID are empty strings. Any
-// other path that the context lacks is an error.
+// other path that the context lacks is an error. So is a fixed field, such as context.aws.account,
+// that is not a string; Radius cannot have such a context.
 //
 // # Results
 //

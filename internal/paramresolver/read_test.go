@@ -5,10 +5,13 @@ package paramresolver_test
 
 import (
 	"errors"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/paramresolver"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/recipecontext"
+	"github.com/paramresolver/terraform-provider-paramresolver/internal/testing/fixture"
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/value"
 )
 
@@ -53,6 +56,35 @@ func TestMissingFieldError(t *testing.T) {
 		missing, ok := errors.AsType[*paramresolver.MissingFieldError](err)
 		if !ok || missing.Section != want {
 			t.Errorf("Read(%s) has the cause %v, want a missing field of %s", path, err.Cause, want.Name)
+		}
+	}
+}
+
+func TestFixedFieldsMustBeStrings(t *testing.T) {
+	paths := []string{"context.resource.connections.db.name"}
+	for _, section := range recipecontext.Sections {
+		for _, field := range section.Fields {
+			paths = append(paths, "context."+section.Name+"."+field)
+		}
+	}
+
+	isValid := map[string]bool{
+		`"5"`: true, `{"$unknown": "string"}`: true, `{"$unknown": "any"}`: true,
+		`5`: false, `true`: false, `[]`: false, `{"$unknown": "number"}`: false, `{"$unknown": "bool"}`: false,
+	}
+
+	for _, path := range paths {
+		for field, want := range isValid {
+			context := fixture.Value(t, field)
+			for _, key := range slices.Backward(strings.Split(path, ".")[1:]) {
+				context = value.Map{key: context}
+			}
+
+			if _, err := paramresolver.Read(context, paramresolver.ParsePath(path)); (err == nil) != want {
+				t.Errorf("%s = %s: got the error %v, want it to be valid: %t", path, field, err, want)
+			}
+
+			checkDiagnostics(t, context, "{{true ? 1 : "+path+"}}", "")
 		}
 	}
 }

@@ -71,6 +71,13 @@ func TestAdviceFromContext(t *testing.T) {
 			"context.resource.name is a list in this context, but must be a string.",
 		},
 		{
+			"a number for a string",
+			`{"aws": {"account": 123456789012}}`,
+			"{{context.aws.account}}",
+			"context.aws.account is a number in this context, but must be a string. " +
+				"Put the value in quotes or, if it is computed, use tostring.",
+		},
+		{
 			"a field of a connection",
 			`{"resource": {"connections": {"db": {"name": "db"}}}}`,
 			"{{context.resource.connections.db.id}}",
@@ -223,18 +230,76 @@ func TestStrictPaths(t *testing.T) {
 	}
 }
 
-func TestFalseStringAsCondition(t *testing.T) {
-	resolver := paramresolver.Resolver{Context: fixture.Value(t, `{"resource": {"properties": {"public": "false"}}}`)}
+func TestStrictPathsOfApplication(t *testing.T) {
+	const advice = " which strict_paths requires. " +
+		"If the resource has no application, set application = null in the context.\n"
 
-	warnings := map[string]int{
-		"P ? 1 : 2": 1, "!P": 1, "P && 1": 1, "0 || P": 1, "(P == null ? false : P) ? 1 : 2": 1,
-		"P": 0, "P == true": 0, "P != null ? P : 1": 0, "1 || P": 0,
+	for context, want := range map[string]string{
+		`{}`:                                      `error: The context has no key "application",` + advice,
+		`{"application": {"id": "/a"}}`:           `error: context.application has no key "name",` + advice,
+		`{"application": null}`:                   "",
+		`{"application": {"name": null}}`:         "",
+		`{"application": {"name": ""}}`:           "",
+		`{"application": {"$unknown": "string"}}`: "",
+	} {
+		resolver := paramresolver.Resolver{Context: fixture.Value(t, context), StrictPaths: true}
+
+		for _, input := range []string{"{{context.application.name}}", "{{true ? 1 : context.application.name}}"} {
+			_, diags := resolver.Resolve(value.String(input))
+			if got := fixture.Lines(diags...); got != want {
+				t.Errorf("%s with %s: got %q, want %q", input, context, got, want)
+			}
+		}
+	}
+}
+
+func TestKeyWithDot(t *testing.T) {
+	tests := []struct {
+		properties, path string
+		key              string // that the advice names, or "" if the path is right
+	}{
+		{`{"tags": {"example.com/tier": "gold"}}`, "tags.example.com/tier", "example.com/tier"},
+		{`{"labels": {"app": "a", "app.k8s.io/name": "b"}}`, "labels.app.k8s.io/name", "app.k8s.io/name"},
+		{`{"labels": {"app": null, "app.k8s.io/name": "b"}}`, "labels.app.k8s.io/name", "app.k8s.io/name"},
+		{`{"labels": {"app": {}, "app.k8s.io/name": "b"}}`, "labels.app.k8s.io/name", "app.k8s.io/name"},
+		{`{"hosts": {"example.com": {"tls": true}}}`, "hosts.example.com.tls", "example.com"},
+		{`{"example.com": {"tls": true}}`, "example.com.tls", "example.com"},
+
+		{`{"a.b": 1}`, "a.b", ""},
+		{`{"a.b": null}`, "a.b", ""},
+		{`{"a.b.c": null, "a": {"b.c": 1}}`, "a.b.c", ""},
+		{`{"tags": {"a.b": 1, "a": {"b": 2}}}`, "tags.a.b", ""},
+		{`{"tags": {"a.b": 1, "a": {"$unknown": "any"}}}`, "tags.a.b", ""},
+		{`{"tags": {"a.c": 1, "a": null}}`, "tags.a.b", ""},
 	}
 
-	for expression, want := range warnings {
-		input := "{{" + strings.ReplaceAll(expression, "P", "context.resource.properties.public") + "}}"
-		if _, diags := resolver.Resolve(value.String(input)); len(diags) != want || diags.HasErrors() {
-			t.Errorf("%s: got %v, want %d warnings", expression, diags, want)
+	for _, test := range tests {
+		context := fixture.Value(t, fmt.Sprintf(
+			`{"resource": {"properties": %s, "connections": {"db": {"properties": %[1]s}}}}`, test.properties))
+
+		advice := fmt.Sprintf("The context has the key %q, but the path cannot read it, "+
+			"because the key contains a dot. Copy the value to a key without dots.", test.key)
+
+		for _, owner := range []string{"context.resource", "context.resource.connections.db"} {
+			path := owner + ".properties." + test.path
+
+			inputs := []string{"{{" + path + " ? 1 : 2}}"}
+			if test.key != "" {
+				inputs = append(inputs, "{{"+path+"}}")
+			}
+
+			for _, input := range inputs {
+				for _, strictPaths := range []bool{false, true} {
+					resolver := paramresolver.Resolver{Context: context, StrictPaths: strictPaths}
+					_, diags := resolver.Resolve(value.String(input))
+
+					hasOnlyAdvice := len(diags) == 1 && diags[0].Advice == advice && diags[0].Suggestion == "" &&
+						!strings.Contains(diags[0].Message, "set it to null")
+					if test.key == "" && len(diags) > 0 || test.key != "" && !hasOnlyAdvice {
+						t.Errorf("%s with %s, StrictPaths %t: got %v", input, test.properties, strictPaths, diags)
+					}
+				}
+			}
 		}
 	}
 }

@@ -57,6 +57,15 @@ func (f *contextFunction) Run(ctx context.Context, req function.RunRequest, resp
 	}
 
 	built, diags := buildContext(arguments)
+
+	// A function cannot warn, and after a typo the intended property would silently get its default.
+	// Other undeclared properties pass, because one variable may serve several types.
+	for _, d := range diags {
+		if d.Suggestion != "" && diag.Misspelled(d.Path.Key, []string{d.Suggestion}) != "" {
+			d.Severity = diag.Error
+		}
+	}
+
 	if diags.HasErrors() {
 		resp.Error = functionError(diags)
 		return

@@ -142,3 +142,56 @@ func TestContextFunctionErrors(t *testing.T) {
 		})
 	}
 }
+
+func TestContextFunctionRejectsMisspelledProperty(t *testing.T) {
+	const types = manifest + `            useTLS: { type: boolean, default: false }
+            minReplicas: { type: integer }
+            environment: { type: string }
+            host: { type: string, readOnly: true }
+            backup: { type: object, properties: { keepDays: { type: integer } } }
+`
+
+	withProperties := func(properties object) object {
+		return withIDs(object{"resource_types": types, "properties": properties})
+	}
+
+	const ignored = " is not a property of the type, and has no effect. Perhaps you mean "
+
+	for want, properties := range map[string]object{
+		"properties.use_tls" + ignored + `"useTLS"`:            {"use_tls": true},
+		"properties.sise" + ignored + `"size"`:                 {"sise": "S"},
+		"properties.backup.keep_days" + ignored + `"keepDays"`: {"backup": object{"keep_days": true}},
+	} {
+		checkEqual(t, callError(t, "context", withProperties(properties)).Text, want)
+
+		if state, diags := read(t, "paramresolver_context", withProperties(properties)); state == nil {
+			t.Errorf("the data source fails instead of warning:\n%s", formatDiagnostics(diags))
+		}
+	}
+
+	// One variable may hold the properties of several types.
+	built := call(t, "context", withProperties(object{
+		"tags": object{}, "env": object{}, "maxReplicas": true, "host": "h", "use_tls": nil,
+	}))
+	checkEqual(t, lookup(built, "resource", "properties", "useTLS"), false)
+}
+
+// Erasing the secrets changes the type of their map, which the plan must allow for.
+func TestAccContextFunctionWithUnknownSecrets(t *testing.T) {
+	runSteps(t, acctest.ProviderFunctions, outputStep(`
+resource "terraform_data" "secrets" {
+  input = tomap({ name = "n", url = "u" })
+}
+
+resource "terraform_data" "context" {
+  input = provider::paramresolver::context({
+    resource_id    = local.database_id
+    environment_id = local.environment_id
+    connections    = { db = { id = local.database_id, properties = { secrets = terraform_data.secrets.output } } }
+  })
+}
+
+output "result" {
+  value = terraform_data.context.output.resource.connections.db.properties.secrets
+}`, knownvalue.ObjectExact(checks{"name": knownvalue.StringExact("n"), "url": knownvalue.Null()})))
+}

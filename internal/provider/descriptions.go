@@ -21,9 +21,9 @@ const (
 
 	strictDescription = "Whether to turn warnings about likely mistakes into errors. Defaults to `false`."
 
-	strictPathsDescription = "Whether every property and connection that an expression names, in any branch, " +
-		"must be a key of the context. This catches misspelled paths. Set optional properties, keys of maps and " +
-		"connections to `null`. Independent of `strict`. Defaults to `false`."
+	strictPathsDescription = "Whether every property, connection and field of the application that an expression " +
+		"names, in any branch, must be a key of the context. This catches misspelled paths. Set optional properties, " +
+		"keys of maps, connections and `application` to `null`. Independent of `strict`. Defaults to `false`."
 
 	resolvedDescription = "The parameters, with each expression replaced by its result."
 )

@@ -164,3 +164,30 @@ func TestResolveFunctionRejectsMisplacedKeys(t *testing.T) {
 		"gcp":     object{"project": "shop"},
 	}, condition+" replica"), "1 replica")
 }
+
+// The oracle is yamldecode: a comparison is reported if it fails although the value was decoded from
+// the very string that it is compared with.
+func TestAccResolveFunctionReportsValuesWithoutQuotes(t *testing.T) {
+	runSteps(t, acctest.ProviderFunctions, outputStep(`
+locals {
+  words = ["y", "n", "yes", "no", "on", "off", "true", "false", "daily"]
+  texts = concat(
+    flatten([for w in local.words : [w, title(w), upper(w), replace(upper(w), "/^./", substr(w, 0, 1))]]),
+    ["0", "8", "8.0", "1.10", "012", "1e3", ".5", "5.", "+5", "-0.50", "1_000", "1e", "123456789012"],
+  )
+
+  calls = flatten([for text in local.texts : [for v in [yamldecode(text), true, false, 1000] : {
+    context    = { resource = { properties = { v = v } } }
+    expression = "{{context.resource.properties.v == \"${text}\"}}"
+    is_decoded = v == yamldecode(text)
+  }]])
+}
+
+output "result" {
+  value = [
+    for c in local.calls : "${c.expression} with ${c.context.resource.properties.v}"
+    if can(provider::paramresolver::resolve(c.context, c.expression, { strict = true })) !=
+    (!c.is_decoded || provider::paramresolver::resolve(c.context, c.expression))
+  ]
+}`, knownvalue.ListExact(nil)))
+}

@@ -263,6 +263,32 @@ func TestResultRules(t *testing.T) {
 			want:      []mark{{"mixed-types", 39, `"64"`}},
 		},
 		{
+			name:      "a default with or",
+			parameter: `https://{{$.name || context.resource.name}}`,
+			want:      []mark{{"mixed-types", 10, `$.name || context.resource.name`}},
+		},
+		{
+			name:      "a default with or in a branch",
+			parameter: `{{$.public ? $.name || $.database : "a"}}`,
+			want:      []mark{{"mixed-types", 13, `$.name || $.database`}},
+		},
+		{
+			name:      "a default as advised",
+			parameter: `{{$.name ? $.name : context.resource.name}}`,
+		},
+		{
+			name:      "a bool as advised",
+			parameter: `{{$.name || $.database ? true : false}}`,
+		},
+		{
+			name:      "or with a bool",
+			parameter: `{{$.public || $.name || context.resource.name}}`,
+		},
+		{
+			name:      "or with a property of unknown type",
+			parameter: `{{context.resource.connections.db.properties.tls || context.resource.name}}`,
+		},
+		{
 			name:      "a number among strings",
 			parameter: `{{$.size == "S" ? "32" : $.size == "M" ? 64 : "128"}}`,
 			want:      []mark{{"mixed-types", 41, `64`}},

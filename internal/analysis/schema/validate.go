@@ -215,7 +215,9 @@ func (val *validator) validateElements(s *Schema, path *value.Path, object value
 // closestWritable returns the property that an undeclared key was probably meant to set, or "".
 func (s *Schema) closestWritable(key string) string {
 	isReadOnly := func(name string) bool { return s.Properties[name].ReadOnly }
-	return diag.Closest(key, slices.DeleteFunc(s.Names(), isReadOnly))
+	writable := slices.DeleteFunc(s.Names(), isReadOnly)
+
+	return cmp.Or(diag.Misspelled(key, writable), diag.Closest(key, writable))
 }
 
 // Match checks the type of v and, if v is known, the enum. It checks neither limits nor elements.
