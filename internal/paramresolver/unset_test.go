@@ -232,7 +232,7 @@ func TestStrictPaths(t *testing.T) {
 
 func TestStrictPathsOfApplication(t *testing.T) {
 	const advice = " which strict_paths requires. " +
-		"If the resource has no application, set application = null in the context.\n"
+		"Add it or, if the resource has no application, set application = null in the context.\n"
 
 	for context, want := range map[string]string{
 		`{}`:                                      `error: The context has no key "application",` + advice,

@@ -59,9 +59,10 @@ func (f *contextFunction) Run(ctx context.Context, req function.RunRequest, resp
 	built, diags := buildContext(arguments)
 
 	// A function cannot warn, and after a typo the intended property would silently get its default.
-	// Other undeclared properties pass, because one variable may serve several types.
+	// Other undeclared properties pass, because one variable may serve several types. That includes an
+	// abbreviation, such as "env" beside "environment", which resembles it in one direction only.
 	for _, d := range diags {
-		if d.Suggestion != "" && diag.Misspelled(d.Path.Key, []string{d.Suggestion}) != "" {
+		if d.Suggestion != "" && diag.Resembles(d.Path.Key, d.Suggestion) && diag.Resembles(d.Suggestion, d.Path.Key) {
 			d.Severity = diag.Error
 		}
 	}

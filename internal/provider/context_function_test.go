@@ -159,6 +159,7 @@ func TestContextFunctionRejectsMisspelledProperty(t *testing.T) {
 
 	for want, properties := range map[string]object{
 		"properties.use_tls" + ignored + `"useTLS"`:            {"use_tls": true},
+		"properties.minReplica" + ignored + `"minReplicas"`:    {"minReplica": true},
 		"properties.sise" + ignored + `"size"`:                 {"sise": "S"},
 		"properties.backup.keep_days" + ignored + `"keepDays"`: {"backup": object{"keep_days": true}},
 	} {
