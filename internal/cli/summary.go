@@ -187,7 +187,7 @@ var omissionTexts = map[render.OmissionKind]struct{ one, several, advice string 
 		"the resources of the Bicep module", "the resources of the Bicep modules",
 		"The modules that an application calls are read only from local Bicep files.",
 	},
-	render.NoChoice: {one: "some recipes for", several: "some recipes for"},
+	render.NoChoice: {one: "some uses of", several: "some uses of"},
 	render.NotEvaluated: {
 		"code in", "code in",
 		"The findings of the rule not-evaluated say what to pass.",

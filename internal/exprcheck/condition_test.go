@@ -16,17 +16,24 @@ import (
 )
 
 func TestConstantConditions(t *testing.T) {
+	const general = "Write a full comparison, or use a conditional expression."
+
 	runWarningTests(t, exprcheck.ConstantConditions, []warningTest{
 		{
 			`{{⟦"M"⟧ || context.resource.name == "S"}}`,
 			`"M" alone is always true. Write a full comparison: context.resource.name == "M".`,
 		},
-		{"{{⟦false⟧ && context.resource.name}}", "false alone is always false. Write a full comparison: x == false."},
-		{"{{context.resource.name && !⟦0⟧}}", "0 alone is always false. Write a full comparison: x == 0."},
-		{"{{⟦1⟧ ? context.resource.name : 2}}", "1 alone is always true. Write a full comparison: x == 1."},
+		{"{{⟦false⟧ && context.resource.name}}", "false alone is always false. " + general},
+		{`{{context.resource.name && ⟦"a"⟧}}`, `"a" alone is always true. ` + general},
+		{`{{context.resource.name || ⟦null⟧}}`, "null alone is always false. " + general},
+		{`{{context.resource.name != "a" || ⟦"b"⟧}}`, `"b" alone is always true. ` + general},
+		{`{{context.resource.name != null && ⟦"b"⟧}}`, `"b" alone is always true. ` + general},
+		{`{{context.resource.name || context.resource.id || ⟦"c"⟧}}`, `"c" alone is always true. ` + general},
+		{"{{context.resource.name && !⟦0⟧}}", "0 alone is always false. " + general},
+		{"{{⟦1⟧ ? context.resource.name : 2}}", "1 alone is always true. " + general},
 		{
 			`{{⟦!context.resource.name != "S "⟧}}`,
-			`The "!" applies only to the first value here, so this is always true. Write a != b.`,
+			`The "!" applies only to the first value here, so this is always true. Write a == b.`,
 		},
 		{
 			`{{context.resource.properties.size == "S" || ⟦"M"⟧ ? 1 : 2}}`,
@@ -42,6 +49,40 @@ func TestConstantConditions(t *testing.T) {
 				"context.resource.properties.size.",
 		},
 	})
+}
+
+func TestConstantConditionAdviceWorks(t *testing.T) {
+	const x, name = "context.resource.properties.x", "context.application.name"
+
+	// An ellipsis in pasted stands for the advice. want has the result for each value of x, which is
+	// also the name of the application if it is a string.
+	tests := []struct {
+		written, pasted string
+		want            map[string]string
+	}{
+		{x + ` == "S" || "M"`, x + ` == "S" || …`, map[string]string{`"S"`: `true`, `"M"`: `true`, `"L"`: `false`}},
+		{x + ` != "S" && "M"`, x + ` != "S" && …`, map[string]string{`"S"`: `false`, `"M"`: `false`, `"L"`: `true`}},
+		{x + ` || ""`, "…", map[string]string{`null`: `""`, `"a"`: `"a"`}},
+		{x + ` || true`, "…", map[string]string{`null`: `true`, `false`: `false`}},
+		{x + ` || 3`, "…", map[string]string{`null`: `3`, `0`: `0`}},
+		{name + ` || "shared"`, "…", map[string]string{`null`: `"shared"`, `""`: `"shared"`, `"a"`: `"a"`}},
+	}
+
+	expression := regexp.MustCompile(`(?:write|comparison:) (.*)\.$`)
+
+	for _, test := range tests {
+		warning := exprcheck.ConstantConditions(paramresolver.Scan("{{" + test.written + "}}"))[0]
+		pasted := "{{" + strings.Replace(test.pasted, "…", expression.FindStringSubmatch(warning.Message)[1], 1) + "}}"
+
+		for v, want := range test.want {
+			context := fmt.Sprintf(`{"resource": {"properties": {"x": %s}}, "application": {"name": %[1]s}}`, v)
+
+			got, diags := paramresolver.Resolver{Context: fixture.Value(t, context)}.Resolve(value.String(pasted))
+			if !value.Equal(got, fixture.Value(t, want)) || len(diags) > 0 {
+				t.Errorf("%s with %s = %v and %v, want %s", pasted, v, got, diags, want)
+			}
+		}
+	}
 }
 
 func TestConstantConditionsReportsBothOperands(t *testing.T) {

@@ -4,6 +4,7 @@
 package paramresolver
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -110,19 +111,21 @@ func (a *advisor) misspellingWarnings(unset []*Path) diag.Diagnostics {
 func (a *advisor) nullResultError(branch Node) *diag.Diagnostic {
 	path, ok := branch.(*Path)
 	if !ok {
-		return errorAt(branch.Span(), `A parameter cannot be null. Use another value here, such as "".`)
+		return errorAt(branch.Span(), "A parameter cannot be null. Use a value that the module accepts.")
 	}
 
 	f, ok := a.hintForRequired(path)
 	if !ok {
 		f.advice = fmt.Sprintf("Set the value, or write %s == null ? DEFAULT : %[1]s "+
-			"with your value in place of DEFAULT.",
-			path.Text)
+			"with your value in place of DEFAULT. Never give a secret a usable default.", path.Text)
 
 		if path.Connection != "" && path.Property != "" && a.findDeadEnd(path) == nil {
 			f.advice += " If the property is sensitive, it is always null, because Radius erases it."
 		}
 	}
+
+	// A similar name may well be another property, as minReplicas is for maxReplicas.
+	f.advice = cmp.Or(f.advice, "Set the value, or correct the path.")
 
 	return f.diagnostic(path, path.Text+" is not set, and a parameter cannot be null.")
 }

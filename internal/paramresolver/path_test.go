@@ -37,7 +37,12 @@ func TestInvalidPaths(t *testing.T) {
 		{
 			"{{context.resource.connections.db.⟦host⟧}}",
 			`context.resource.connections.db has no "host". ` +
-				"For a property, write context.resource.connections.db.properties.host.",
+				"For a property of the connected resource, write context.resource.connections.db.properties.host.",
+		},
+		{
+			"{{context.resource.connections.db.⟦source⟧}}",
+			`context.resource.connections.db has no "source". ` +
+				"A connection has only id, name, type and properties. Its source is the id.",
 		},
 		{
 			"{{context.resource.connections.db.⟦secrets⟧.url}}",
@@ -55,12 +60,12 @@ func TestInvalidPaths(t *testing.T) {
 			"{{⟦context.resource.connections.db⟧ == null ? 1 : 2}}",
 			"context.resource.connections.db is not a value. " +
 				"Select one of its fields: id, name, type or properties. " +
-				"To test for the connection, write context.resource.connections.db.name == null.",
+				"To test for the connection, use context.resource.connections.db.name, which is null without it.",
 		},
 		{
 			"{{⟦context.resource.connections.db.properties⟧ == null ? 1 : 2}}",
 			"Select one of the properties, as in context.resource.connections.db.properties.size. " +
-				"To test for the connection, write context.resource.connections.db.name == null.",
+				"To test for the connection, use context.resource.connections.db.name, which is null without it.",
 		},
 		{"{{⟦context.resource.properties⟧}}", "Select one of the properties, as in context.resource.properties.size."},
 		{"{{context.resource⟦.⟧ name}}", "A name is missing after this dot."},

@@ -21,11 +21,12 @@ func TestMissingValues(t *testing.T) {
 			"{{⟦context.resource.properties.size⟧}}",
 			"context.resource.properties.size is not set, and a parameter cannot be null. " +
 				"Set the value, or write context.resource.properties.size == null ? DEFAULT : " +
-				"context.resource.properties.size with your value in place of DEFAULT.",
+				"context.resource.properties.size with your value in place of DEFAULT. " +
+				"Never give a secret a usable default.",
 		},
 		{
 			"{{context.resource.properties.config.tier == null ? ⟦null⟧ : 1}}",
-			`A parameter cannot be null. Use another value here, such as "".`,
+			"A parameter cannot be null. Use a value that the module accepts.",
 		},
 		{
 			"{{⟦context.azure.resourceGroup.name⟧}}",
@@ -36,7 +37,8 @@ func TestMissingValues(t *testing.T) {
 			"{{⟦context.resource.connections.db.id⟧}}",
 			"context.resource.connections.db.id is not set, and a parameter cannot be null. " +
 				"Set the value, or write context.resource.connections.db.id == null ? DEFAULT : " +
-				"context.resource.connections.db.id with your value in place of DEFAULT.",
+				"context.resource.connections.db.id with your value in place of DEFAULT. " +
+				"Never give a secret a usable default.",
 		},
 	})
 }

@@ -30,7 +30,7 @@ func TestRedact(t *testing.T) {
 			`{{` + name + ` ? correct horse, battery : 1}}`,
 			`{{` + name + ` ? ⟦***⟧}}`,
 			`Unknown name "***". For a property, write context.resource.properties.***. ` +
-				`For a string, add double quotes: "***".`,
+				`If it is literal text, add double quotes: "***".`,
 		},
 		{`{{` + name + ` ? properties.horse : 1}}`, `{{` + name + ` ? ⟦***⟧}}`, `A path begins with "context.".`},
 		{"{{properties.a}}", "⟦{{***}}⟧", "This string is not evaluated. For an expression, write {{context.***}}."},
@@ -52,7 +52,7 @@ func TestRedact(t *testing.T) {
 		{
 			`{{"a" == ` + name + ` || "b"}}`,
 			`{{*** == ` + name + ` || ⟦***⟧}}`,
-			"*** alone is always true. Write a full comparison: *** == ***.",
+			"*** alone is always true. Write a full comparison, or use a conditional expression.",
 		},
 		{
 			`{{` + name + ` == 1.10}}`,

@@ -60,7 +60,7 @@ var commonHints = []hint{
 var operatorHints = slices.Concat(commonHints, []hint{
 	newHint(`===`, `There is no "===" operator. Write ==.`),
 	newHint(`!==`, `There is no "!==" operator. Write !=.`),
-	newHint(`=~`, `There is no "=~" operator. Write ==, which is case-sensitive.`),
+	newHint(`=~`, `There is no "=~" operator, and no pattern matching. == compares whole strings, including case.`),
 	newHint(`=>?`, `To compare, write ==.`),
 	newHint(`\?\?`, `There is no "??" operator. `+msgDefault),
 	newHint(`\?:`, `There is no "?:" operator. `+msgDefault),
@@ -77,13 +77,13 @@ var operatorHints = slices.Concat(commonHints, []hint{
 	newHint(`\+`, "Expressions cannot join strings. Put the expressions in one string: a-{{...}}-{{...}}."),
 	newHint(`-$`, msgDashes),
 	newHint(`[-*/%^]`, msgArithmetic),
-	newHint(`\[`, "There is no indexing. Write the key of an object after a dot, as in config.tier; "+
-		"the items of a list cannot be read."),
+	newHint(`\[`, "There is no indexing. Write the key of an object after a dot, as in config.tier. "+
+		"A nested key that contains a dot cannot be read, nor can the items of a list."),
 	newHint(`in\b`, `To compare with several values, write x == "a" || x == "b".`),
 	newHint(`(?i:and)\b`, `For "and", write &&.`),
 	newHint(`(?i:or)\b`, msgOr),
+	newHint(`(?i:ne|not|is\s+not)\b`, `To compare, write !=.`),
 	newHint(`(?i:eq|is)\b`, `To compare, write ==.`),
-	newHint(`(?i:ne|not)\b`, `To compare, write !=.`),
 	newHint(`(?i:if|then|else|elseif|elsif|elif|unless|end)\b`, msgConditional),
 	newHint(`,|\w+\(`, msgFunction),
 	newHint(`[\[\]{]`, "Remove this bracket."),
@@ -111,7 +111,8 @@ var operandHints = slices.Concat(commonHints, []hint{
 	newHint(`(-?[0-9][^\s?:()!=&|"]*)`, `"%s" is not a number. Put a string in double quotes.`),
 	newHint(`-\s`, msgDashes),
 	newHint(`-`, msgArithmetic),
-	newHint(`\[\s*\]`, "Expressions have no lists. An empty list is false in a condition: write !x."),
+	newHint(`\[\s*\]`, "Expressions have no lists. As a condition, x is true if the list x has items, "+
+		"and !x if it has none."),
 	newHint(`[\[\],]`, "Expressions have no lists."),
 })
 
@@ -198,7 +199,7 @@ func (p *parser) failExpectingOperand() {
 
 	default:
 		p.failWith(p.token.Span, diag.Newf(
-			`Unknown name "%s". For a property, write %s.%s. For a string, add double quotes: %[3]q.`,
+			`Unknown name "%s". For a property, write %s.%s. If it is literal text, add double quotes: %[3]q.`,
 			diag.Verbatim(diag.Printable(word)), recipecontext.PropertiesPath, diag.Verbatim(word)))
 	}
 }

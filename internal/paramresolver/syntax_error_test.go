@@ -19,8 +19,9 @@ func TestInvalidOperators(t *testing.T) {
 		{`{{context.resource.properties.size ⟦!==⟧ "S"}}`, `There is no "!==" operator. Write !=.`},
 		{
 			`{{context.resource.properties.size ⟦=~⟧ "S"}}`,
-			`There is no "=~" operator. Write ==, which is case-sensitive.`,
+			`There is no "=~" operator, and no pattern matching. == compares whole strings, including case.`,
 		},
+		{"{{context.resource.properties.size ⟦is not⟧ null}}", "To compare, write !=."},
 		{`{{context.resource.properties.size ⟦<>⟧ "S"}}`, `There is no "<>" operator. Write !=.`},
 		{
 			"{{context.resource.properties.port ⟦>=⟧ 1024}}",
@@ -59,7 +60,7 @@ func TestInvalidOperators(t *testing.T) {
 		{
 			"{{context.resource.properties.zones⟦[⟧0]}}",
 			"There is no indexing. Write the key of an object after a dot, " +
-				"as in config.tier; the items of a list cannot be read.",
+				"as in config.tier. A nested key that contains a dot cannot be read, nor can the items of a list.",
 		},
 		{
 			`{{context.resource.properties.size == "S" ⟦"small"⟧}}`,
@@ -115,7 +116,7 @@ func TestInvalidOperands(t *testing.T) {
 		{
 			"{{context.resource.properties.size == ⟦S⟧}}",
 			`Unknown name "S". For a property, write context.resource.properties.S. ` +
-				`For a string, add double quotes: "S".`,
+				`If it is literal text, add double quotes: "S".`,
 		},
 		{
 			`{{context.resource.properties.size == ⟦"⟧S ? 1 : 2}}`,

@@ -21,7 +21,8 @@ func TestAdviceFromContext(t *testing.T) {
 			"a similar property",
 			`{"resource": {"properties": {"size": "S"}}}`,
 			"{{context.resource.properties.sise}}",
-			`context.resource.properties.sise is not set, and a parameter cannot be null. Did you mean "size"?`,
+			`context.resource.properties.sise is not set, and a parameter cannot be null. ` +
+				`Set the value, or correct the path. Did you mean "size"?`,
 		},
 		{
 			"a property beside the others",
@@ -62,7 +63,8 @@ func TestAdviceFromContext(t *testing.T) {
 			"{{context.resource.properties.name}}",
 			"context.resource.properties.name is not set, and a parameter cannot be null. " +
 				"Set the value, or write context.resource.properties.name == null ? DEFAULT : " +
-				"context.resource.properties.name with your value in place of DEFAULT.",
+				"context.resource.properties.name with your value in place of DEFAULT. " +
+				"Never give a secret a usable default.",
 		},
 		{
 			"a list for a string",
@@ -146,7 +148,7 @@ func TestMisspelledPaths(t *testing.T) {
 	t.Run("an error replaces the warning", func(t *testing.T) {
 		checkDiagnostics(t, context, "{{context.resource.properties.sise}}",
 			"error: context.resource.properties.sise is not set, and a parameter cannot be null. "+
-				"Did you mean \"size\"?\n")
+				"Set the value, or correct the path. Did you mean \"size\"?\n")
 	})
 }
 
@@ -211,7 +213,7 @@ func TestStrictPaths(t *testing.T) {
 
 		"resource.properties.siz":                 `set it to null in the context. Did you mean "size"?`,
 		"resource.properties.other":               `context.resource.properties has no key "other",`,
-		"resource.properties.config.size":         `context.resource.properties.config has no key "size",`,
+		"resource.properties.config.size":         `in the context. If its type forbids null, turn off strict_paths.`,
 		"resource.properties.a":                   `has no key "a",`,
 		"resource.properties.size.below":          `"size" is a string`,
 		"resource.connections.queue.name":         `"queue", which strict_paths requires. If the connection is`,

@@ -173,15 +173,15 @@ func checkNeverNull(pass *Pass, e *expression) {
 func (e *expression) whyNeverNull(path *paramresolver.Path) string {
 	switch property := e.property(path); {
 	case recipecontext.SectionOf(path.Text) == recipecontext.Application:
-		return fmt.Sprintf(`without an application, it is an empty string. Write %s == "".`, path.Text)
+		return `without an application, it is an empty string. Compare it with "" instead of null.`
 	case e.recipe.ResolvesInModule(): // on delete, an older resource may lack any property
 		return ""
 	case property == nil || property.Status != matrix.Readable || property.FirstOptional(nil) != "":
 		return ""
 	case property.IsRequired():
-		return "it is required. Remove the test."
+		return "it is required. Remove the test, unless the module resolves expressions itself."
 	case property.Schema.Default != nil:
-		return "it has a default. Remove the test."
+		return "it has a default. Remove the test, unless the module resolves expressions itself."
 	default:
 		return ""
 	}

@@ -132,7 +132,8 @@ func checkOverwrites(pass *Pass, r *recipe) {
 		if mayBeOutputName(output) && property.IsWritable() && property.Default == nil {
 			pass.reportf(r.atKey(output, outputsPath.Child(name)),
 				"This output overwrites %s, which the developer sets. "+
-					"Set another property, or mark this one readOnly in the type.", diag.Quote(name))
+					"Set another property or, if developers need not set this one, mark it readOnly in the type.",
+				diag.Quote(name))
 		}
 	}
 }
@@ -141,8 +142,8 @@ func checkSensitiveOutputs(pass *Pass, r *recipe) {
 	for name, output := range r.Outputs().Fields() {
 		if r.schema != nil && r.schema.Properties[name] != nil && r.EffectOn(name) == workspace.Diverts {
 			pass.reportf(r.atKey(output, outputsPath.Child(name)), "This output is sensitive, so Radius treats it "+
-				`as a secret and does not set %s. Move the mapping into "secrets", or map another output.`,
-				diag.Quote(name))
+				`as a secret and does not set %s. Move the property into "secrets", both here and in the type, `+
+				"or map an output that is not a secret.", diag.Quote(name))
 		}
 	}
 }

@@ -115,8 +115,12 @@ func checkDeclared(pass *Pass, e *expression) {
 
 		isFieldOfConnection := p.Keys[0] == "connections" && p.Depth == 2
 		if isFieldOfConnection {
-			d.Advice = fmt.Sprintf("To read the connected resource, write %s.%s.properties.%s.",
-				recipecontext.ConnectionsPath, p.Keys[1], key)
+			connection, rest := recipecontext.ConnectionsPath+"."+p.Keys[1], strings.Join(p.Keys[2:], ".")
+			if fields, _ := recipecontext.Keys(connection); !slices.Contains(fields, key) {
+				rest = "properties." + rest
+			}
+
+			d.Advice = fmt.Sprintf("To read the connected resource, write %s.%s.", connection, rest)
 
 			continue
 		}

@@ -137,7 +137,8 @@ func checkWrapped(pass *Pass, r *recipe) {
 
 	first := templates[0]
 	d := pass.reportf(r.atValue(first.node, first.path), "The module declares a context parameter, "+
-		"so Radius does not resolve expressions for it. Use a literal value, or remove this parameter from the recipe.")
+		"so Radius does not resolve expressions for it. Remove this parameter, and read context in the module. "+
+		"If it is not a secret, a literal value works too.")
 
 	if others := slices.Compact(names)[1:]; len(others) > 0 {
 		d.Advice = "The same goes for " + diag.QuotedList(others, "and") + "."

@@ -37,7 +37,7 @@ const (
 	NotResolved   OmissionKind = "expression"  // the type of a recipe whose expressions Radius does not resolve
 	LegacyType    OmissionKind = "legacy"      // a type of Applications.*
 	RemoteModule  OmissionKind = "remote"      // a module that an application calls from a registry
-	NoChoice      OmissionKind = "choice"      // the type of a resource whose recipe depends on a choice
+	NoChoice      OmissionKind = "choice"      // a type or a file whose recipes depend on a choice
 	NotEvaluated  OmissionKind = "code"        // a Bicep file
 )
 

@@ -196,6 +196,10 @@ func (r *resource) storedProperty(name string, s *schema.Schema, before value.Va
 // adviseOutput says how to make the recipe set a property. Adding "outputs" to a recipe without them
 // would make Radius ignore what the module returns now.
 func (r *resource) adviseOutput(name string) string {
+	if name != "secrets" && r.schema.Properties[name].HasSensitive() { // Radius would store it in plain text
+		return `Return it as a secret, and declare it below "secrets" in the type. ` + secretAdvice
+	}
+
 	if r.recipe.MapsOutputs() {
 		return fmt.Sprintf("Add %s to the outputs in %s.", diag.Quote(name), r.recipe.Outputs().Key)
 	}
@@ -204,7 +208,7 @@ func (r *resource) adviseOutput(name string) string {
 	case hasResult && name == "secrets":
 		return "Add them to result.secrets in the module."
 	case hasResult:
-		return fmt.Sprintf("Add %s to result.values in the module.", diag.Quote(name))
+		return fmt.Sprintf("Add %s to result.values in the module, unless it is a secret.", diag.Quote(name))
 	case name == "secrets":
 		return "Add a sensitive output to the module."
 	default:

@@ -195,7 +195,8 @@ func (d *deployment) validateIDs(r *resource) diag.Diagnostics {
 // sourceProblem returns the message for the source of a connection that Radius cannot load, or "".
 func (d *deployment) sourceProblem(r *resource, id value.Value) string {
 	if name, ok := id.(value.String); ok && d.byName[string(name)] != nil {
-		return fmt.Sprintf("A connection needs the ID of a resource, and not its name: write %s.id.",
+		return fmt.Sprintf("A connection needs the ID of a resource, such as %s.id, and not its name. "+
+			"A resource in a loop needs an index, and one in another module an output or a parameter.",
 			d.byName[string(name)].Resource.Symbol())
 	}
 

@@ -80,7 +80,8 @@ func (p *manifestParser) parseSchema(key string, definition source.Node, path *v
 	for _, keyword := range unknown {
 		p.errorf(mapping.Get(keyword).Key, "A schema has no keyword %s. Radius rejects the type.", diag.Quote(keyword)).
 			Suggest(keyword, ignoredKeywords).
-			OrAdvise(`Remove it or, if it is a property, move it into "properties".`)
+			OrAdvise(`If it marks a secret, write x-radius-sensitive. ` +
+				`If it is a property, move it into "properties". Otherwise, remove it.`)
 	}
 
 	s.ReadOnly = p.boolField(fields, "readOnly")

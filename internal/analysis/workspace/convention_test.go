@@ -149,6 +149,8 @@ func TestConventionNamedFiles(t *testing.T) {
 }
 
 func TestConventionParameterFiles(t *testing.T) {
+	const schema = `"$schema": "https://schema.management.azure.com/schemas/2019-04-01/deploymentParameters.json#"`
+
 	const (
 		using = "using 'app.bicep'\n"
 		size  = `{"parameters": {"SIZE": {"value": "L"}}}`
@@ -276,6 +278,21 @@ func TestConventionParameterFiles(t *testing.T) {
 		{file: "stages/prod.json", contents: zone, want: unpaired, advice: `"env.*.json"`},
 		{file: "p.json", contents: other, want: unpaired, advice: "NAME.bicep"},
 		{file: "azure/stages/prod.json", contents: size},
+
+		// A JSON file is a parameter file if it sets nothing, or if its $schema says so.
+		{file: "app.dev.json", contents: `{"parameters": {}}`, target: "app.bicep"},
+		{file: "app.dev.json", contents: `{` + schema + `}`, target: "app.bicep"},
+		{file: "app.dev.json", contents: `{` + schema + `, "_comment": 1, ` + size[1:], target: "app.bicep"},
+		{file: "app.dev.json", contents: `{` + schema + `, "parameters": []}`, target: "app.bicep", want: undeclared},
+		{file: "app.dev.json", contents: `{` + schema + `, "Parameters": {"size": {"value": "S"}}}`},
+		{file: "app.dev.json", contents: `{"metadata": {` + schema + `, "parameters": {}}}`},
+		{file: "app.dev.json", contents: `{"parameters": {}, "_comment": 1}`},
+		{file: "p.json", contents: `{"parameters": {}, "_comment": 1}`, named: "p.json", target: "app.bicep"},
+
+		// One that sets nothing is reported only if it is named.
+		{file: "p.json", contents: `{"parameters": {}}`},
+		{file: "p.json", contents: `{` + schema + `}`},
+		{file: "p.json", contents: `{"parameters": {}}`, others: second, named: "p.json", want: fails},
 
 		// A parameter file without a file name counts as named.
 		{file: "file 1", contents: size, target: "app.bicep"},

@@ -19,7 +19,8 @@ import (
 
 var bicepAdvice = map[string]string{
 	"context": "Bicep itself has no context. " +
-		"Write the whole expression for Radius as a string: '{{context.resource.name}}'.",
+		"In a recipe parameter, write the whole expression as a string, such as '{{context.resource.name}}'. " +
+		"Radius resolves expressions nowhere else.",
 }
 
 // EvalConfig returns the configuration for evaluating the file of an entrypoint.

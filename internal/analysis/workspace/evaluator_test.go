@@ -102,7 +102,8 @@ func TestEvaluatorReports(t *testing.T) {
 		{
 			"context.resource.name", eval.ErrUndeclared,
 			`The name "context" is not declared. Bicep itself has no context. ` +
-				`Write the whole expression for Radius as a string: '{{context.resource.name}}'.`,
+				"In a recipe parameter, write the whole expression as a string, such as '{{context.resource.name}}'. " +
+				"Radius resolves expressions nowhere else.",
 		},
 		{"tag", eval.ErrUndeclared, `The file "shared/a.bicep" does not declare "tag". Did you mean "tags"?`},
 	}

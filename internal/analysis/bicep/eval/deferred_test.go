@@ -134,7 +134,7 @@ var tested = `
 		},
 		{
 			"Standard", eval.ErrUndeclared, "Standard",
-			`The name "Standard" is not declared. For a string, add single quotes: 'Standard'.`,
+			`The name "Standard" is not declared. Declare it or, if it is literal text, put it in single quotes.`,
 		},
 		{"sizes.M1", eval.ErrUndeclared, "M1", `sizes has no element "M1".`},
 		{"tag", eval.ErrUndeclared, "tag", `The file "shared.bicep" does not declare "tag". Did you mean "tags"?`},

@@ -4,7 +4,6 @@
 package eval
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/paramresolver/terraform-provider-paramresolver/internal/analysis/bicep/syntax"
@@ -36,7 +35,7 @@ func (s *scope) evalIdent(ident *syntax.Ident) (source.Node, error) {
 	}
 
 	if !s.isDeclared(ident) {
-		return source.Node{}, s.undeclared(ident, fmt.Sprintf("For a string, add single quotes: '%s'.", ident.Name))
+		return source.Node{}, s.undeclared(ident, "Declare it or, if it is literal text, put it in single quotes.")
 	}
 
 	return s.evalDecl(s.file.Lookup(ident.Name))
