@@ -24,6 +24,8 @@ resource pack 'Radius.Core/recipePacks@2025-08-01-preview' = {
           storageSizeGB: '{{context.resource.properties.size == "S" ? 32 : context.resource.properties.size == "M" ? 256 : 1024}}'
           highAvailability: '{{context.resource.properties.size == "S" ? "Disabled" : "ZoneRedundant"}}'
           availabilityZone: -1
+          // Without this, Azure Verified Modules are reported to fail in Radius (its issues 11940 and 12280).
+          enableTelemetry: false
         }
         outputs: {
           host: 'fqdn'
@@ -41,6 +43,7 @@ resource pack 'Radius.Core/recipePacks@2025-08-01-preview' = {
             team: 'shop'
             environment: '{{context.environment.name}}'
           }
+          enableTelemetry: false
         }
         outputs: {
           host: 'hostName'

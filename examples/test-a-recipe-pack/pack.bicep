@@ -18,6 +18,7 @@ resource pack 'Radius.Core/recipePacks@2025-08-01-preview' = {
           storageSizeGB: '{{context.resource.properties.size == "S" ? 32 : 256}}'
           highAvailability: 'Disabled'
           availabilityZone: -1
+          enableTelemetry: false
         }
         outputs: {
           host: 'fqdn'

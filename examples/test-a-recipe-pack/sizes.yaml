@@ -6,6 +6,7 @@
       "activeDirectoryAuth": "Disabled"
       "passwordAuth": "Enabled"
     "availabilityZone": -1
+    "enableTelemetry": false
     "highAvailability": "Disabled"
     "name": "psql-{{context.azure.resourceNameHash}}"
   "size = L":

@@ -2,8 +2,9 @@
 // SPDX-License-Identifier: MPL-2.0
 
 // Package paramresolver resolves the expressions in the parameters of Radius recipes:
-// {{context.resource.name}} becomes the name of the resource. It returns the same results as
-// pkg/recipes/paramresolver in Radius 0.62.
+// {{context.resource.name}} becomes the name of the resource. It follows
+// pkg/recipes/paramresolver in Radius 0.62, with two known differences: it does not round a number to
+// a 64-bit float, and it cannot read a connection whose name contains a dot.
 //
 // A [Resolver] resolves parameters against a context. Its stages are also available separately:
 // [Scan] finds and parses the expressions in a string, [Evaluate] computes the value of one, and

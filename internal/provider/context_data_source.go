@@ -31,18 +31,20 @@ func (d *contextDataSource) Schema(_ context.Context, _ datasource.SchemaRequest
 			MarkdownDescription: "The properties that the developer sets on the resource, " +
 				"such as `{ size = \"S\" }`. If `resource_types` is set, the provider applies its defaults and " +
 				"validates the properties as Radius does, except for `format` and `multipleOf`. " +
-				"A property that is `null` counts as omitted.",
+				"For defaults and validation, a declared property that is `null` counts as omitted. " +
+				"Its key stays in the context, so an object with such a key is not empty.",
 		},
 		"connections": schema.DynamicAttribute{
 			Optional: true,
 			MarkdownDescription: "A map of connection names to connected resources. " +
 				"Each resource is an object with `id`, and with `properties` if an expression reads them. " +
-				"An optional connection can be `null`.",
+				"An optional connection can be `null`. " +
+				"Any value, even `{}`, replaces the connections in `properties.connections`.",
 		},
 		"resource_types": schema.DynamicAttribute{
 			Optional: true,
 			MarkdownDescription: "The manifests of the resource types, as a map of file names to contents. " +
-				"Files that are not manifests are ignored.",
+				"Other YAML files are ignored.",
 		},
 		"api_version": schema.StringAttribute{
 			Optional: true,

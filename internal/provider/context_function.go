@@ -29,7 +29,7 @@ func (f *contextFunction) Definition(
 	resp.Definition = function.Definition{
 		Summary: "Builds a recipe context from resource IDs",
 		MarkdownDescription: "Builds the recipe context that Radius would build for a resource. " +
-			"If an argument is unknown until apply, only its part of the context is unknown.",
+			"If an argument is unknown until apply, only what depends on it is unknown.",
 		Parameters: []function.Parameter{
 			function.DynamicParameter{
 				Name:               "arguments",

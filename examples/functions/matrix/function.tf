@@ -16,6 +16,7 @@ locals {
             parameters: {
               name: 'redis-{{context.resource.name}}'
               skuName: '{{context.resource.properties.size == "S" ? "Balanced_B0" : "Balanced_B5"}}'
+              enableTelemetry: false
             }
           }
         }

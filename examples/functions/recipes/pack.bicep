@@ -13,6 +13,7 @@ resource pack 'Radius.Core/recipePacks@2025-08-01-preview' = {
           name: 'redis-{{context.resource.name}}'
           location: location
           skuName: 'Balanced_B0'
+          enableTelemetry: false
         }
       }
     }
