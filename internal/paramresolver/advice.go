@@ -91,9 +91,9 @@ func decodeYAML(text string) value.Value {
 	return value.Null{}
 }
 
-// misspellingWarnings warns once about each unset path that seems meant for a value of the context.
+// unsetPathWarnings warns once about each unset path that seems meant for a value of the context.
 // Such a path silently changes the result of a condition.
-func (a *advisor) misspellingWarnings(unset []*Path) diag.Diagnostics {
+func (a *advisor) unsetPathWarnings(unset []*Path) diag.Diagnostics {
 	var diags diag.Diagnostics
 
 	for _, path := range distinct(unset) {

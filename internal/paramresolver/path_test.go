@@ -42,7 +42,7 @@ func TestInvalidPaths(t *testing.T) {
 		{
 			"{{context.resource.connections.db.⟦source⟧}}",
 			`context.resource.connections.db has no "source". ` +
-				"A connection has only id, name, type and properties. Its source is the id.",
+				"A connection has only id, name, type and properties. For its source, read id.",
 		},
 		{
 			"{{context.resource.connections.db.⟦secrets⟧.url}}",

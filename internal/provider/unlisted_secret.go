@@ -95,7 +95,7 @@ func (s *secrets) unlistedWarnings(resolved value.Value) diag.Diagnostics {
 		warning := pathErrorf(parameter, "%s looks like a secret, and plans show it in the resolved attribute. "+
 			"List its context path in sensitive_paths, or %s in sensitive_parameters. "+
 			"The parameter then moves to sensitive_resolved. "+
-			"If a module computes those lists from its sensitive inputs, wrap the input in sensitive() instead. "+
+			"If you call a module that computes those lists, wrap the value in sensitive() instead. "+
 			"If nothing in %[2]s is a secret, list it in nonsensitive_parameters.", secret, diag.Quote(name))
 		warning.Severity = diag.Warning
 		diags = append(diags, warning)

@@ -54,8 +54,7 @@ func TestUnlistedSecrets(t *testing.T) {
 					"%s looks like a secret, and plans show it in the resolved attribute. "+
 					"List its context path in sensitive_paths, or %q in sensitive_parameters. "+
 					"The parameter then moves to sensitive_resolved. "+
-					"If a module computes those lists from its sensitive inputs, "+
-					"wrap the input in sensitive() instead. "+
+					"If you call a module that computes those lists, wrap the value in sensitive() instead. "+
 					"If nothing in %[3]q is a secret, list it in nonsensitive_parameters.",
 					test.parameter, test.secret, test.name)
 			}

@@ -285,8 +285,8 @@ func checkResult(pass *Pass, r *recipe) {
 
 	if len(keys) > 0 && !r.MapsOutputs() {
 		pass.reportf(r.atType(), `Radius rejects %s in the module's output "result", which can have only "values", `+
-			`"secrets" and "resources". Change the output, or add "outputs" to the recipe, `+
-			`which then gets nothing from "result".`, diag.QuotedList(keys, "and"))
+			`"secrets" and "resources". Change the output, or add "outputs" to the recipe. `+
+			`With "outputs", Radius ignores "result".`, diag.QuotedList(keys, "and"))
 	}
 }
 

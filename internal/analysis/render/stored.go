@@ -197,7 +197,8 @@ func (r *resource) storedProperty(name string, s *schema.Schema, before value.Va
 // would make Radius ignore what the module returns now.
 func (r *resource) adviseOutput(name string) string {
 	if name != "secrets" && r.schema.Properties[name].HasSensitive() { // Radius would store it in plain text
-		return `Return it as a secret, and declare it below "secrets" in the type. ` + secretAdvice
+		return `Return it as a secret, and declare it under "secrets" in the type. ` +
+			"Then refer to it with secretKeyRef and secrets.name."
 	}
 
 	if r.recipe.MapsOutputs() {

@@ -196,7 +196,7 @@ func (d *deployment) validateIDs(r *resource) diag.Diagnostics {
 func (d *deployment) sourceProblem(r *resource, id value.Value) string {
 	if name, ok := id.(value.String); ok && d.byName[string(name)] != nil {
 		return fmt.Sprintf("A connection needs the ID of a resource, such as %s.id, and not its name. "+
-			"A resource in a loop needs an index, and one in another module an output or a parameter.",
+			"For a resource in a loop, add an index. For one in another module, use an output or a parameter.",
 			d.byName[string(name)].Resource.Symbol())
 	}
 
