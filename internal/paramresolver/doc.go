@@ -3,8 +3,9 @@
 
 // Package paramresolver resolves the expressions in the parameters of Radius recipes:
 // {{context.resource.name}} becomes the name of the resource. It follows
-// pkg/recipes/paramresolver in Radius 0.62, with two known differences: it does not round a number to
-// a 64-bit float, and it cannot read a connection whose name contains a dot.
+// pkg/recipes/paramresolver in Radius 0.62, with two known differences: it does not round the numbers
+// of the context and the parameters to 64-bit floats, and it cannot read a connection whose name
+// contains a dot.
 //
 // A [Resolver] resolves parameters against a context. Its stages are also available separately:
 // [Scan] finds and parses the expressions in a string, [Evaluate] computes the value of one, and

@@ -39,7 +39,7 @@ func (d *contextDataSource) Schema(_ context.Context, _ datasource.SchemaRequest
 			MarkdownDescription: "A map of connection names to connected resources. " +
 				"Each resource is an object with `id`, and with `properties` if an expression reads them. " +
 				"An optional connection can be `null`. " +
-				"Any value, even `{}`, replaces the connections in `properties.connections`.",
+				"If you set this argument, even to `{}`, `properties.connections` no longer supplies connections.",
 		},
 		"resource_types": schema.DynamicAttribute{
 			Optional: true,
