@@ -151,7 +151,8 @@ func TestOrDefault(t *testing.T) {
 	for _, test := range tests {
 		input := value.String("{{" + abbreviations.Replace(test.expression) + "}}")
 
-		if diags := exprcheck.All(input, resolverWith(t, test.a, test.b).Read); (len(diags) == 1) != test.warns {
+		diags := exprcheck.All(input, resolverWith(t, test.a, test.b).Read)
+		if len(diags) > 1 || (len(diags) == 1) != test.warns {
 			t.Errorf("%+v: got %v", test, diags)
 		}
 	}

@@ -24,8 +24,10 @@ type observations struct {
 
 // record examines the value that an evaluation of e has read at a path.
 func (o *observations) record(e Expression, path *Path, v value.Value) {
+	mayLackApplication := v == value.String("") && path.isOfApplication()
+
 	switch {
-	case value.IsNull(v) || v == value.String("") && path.isOfApplication():
+	case value.IsNull(v) || mayLackApplication:
 		o.unset = append(o.unset, path)
 
 	case isMeantAsFalse(e.Root, path, v):

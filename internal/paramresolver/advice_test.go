@@ -14,7 +14,7 @@ import (
 )
 
 // warningsAbout resolves input, in which X stands for a property with the value x, and LATER for one
-// that is unknown. It fails the test on an error.
+// that is unknown. It fails the test on an error, or on more than one warning.
 func warningsAbout(t *testing.T, input string, x value.Value) diag.Diagnostics {
 	t.Helper()
 
@@ -23,7 +23,7 @@ func warningsAbout(t *testing.T, input string, x value.Value) diag.Diagnostics {
 	paths := strings.NewReplacer("X", "context.resource.properties.x", "LATER", "context.resource.properties.later")
 
 	_, diags := resolver.Resolve(value.String(paths.Replace(input)))
-	if diags.HasErrors() {
+	if diags.HasErrors() || len(diags) > 1 {
 		t.Fatalf("%s: %v", input, diags)
 	}
 
@@ -34,7 +34,8 @@ func TestFalseStringAsCondition(t *testing.T) {
 	warns := map[string]bool{
 		"X ? 1 : 2": true, "!X": true, "X && 1": true, "0 || X": true, "X ? LATER : 1": true,
 		"(X == null ? false : X) ? 1 : 2": true, "(true ? X : 1) ? X : 2": true,
-		"X": false, `X == "no"`: false, "X != null ? X : 1": false, "1 || X": false, "LATER || X": false,
+		"X": false, "X == true": false, `X == "no"`: false, "X != null ? X : 1": false,
+		"1 || X": false, "LATER || X": false,
 	}
 
 	for _, word := range []value.String{"false", "FALSE", "False", "no", "NO", "off", "oFF", "0"} {

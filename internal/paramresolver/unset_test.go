@@ -213,7 +213,8 @@ func TestStrictPaths(t *testing.T) {
 
 		"resource.properties.siz":                 `set it to null in the context. Did you mean "size"?`,
 		"resource.properties.other":               `context.resource.properties has no key "other",`,
-		"resource.properties.config.size":         `in the context. If its type forbids null, turn off strict_paths.`,
+		"resource.properties.config.size":         `context.resource.properties.config has no key "size",`,
+		"resource.properties.config.owner":        `in the context. If its type forbids null, turn off strict_paths.`,
 		"resource.properties.a":                   `has no key "a",`,
 		"resource.properties.size.below":          `"size" is a string`,
 		"resource.connections.queue.name":         `"queue", which strict_paths requires. If the connection is`,

@@ -59,10 +59,9 @@ func (f *contextFunction) Run(ctx context.Context, req function.RunRequest, resp
 	built, diags := buildContext(arguments)
 
 	// A function cannot warn, and after a typo the intended property would silently get its default.
-	// Other undeclared properties pass, because one variable may serve several types. That includes an
-	// abbreviation, such as "env" beside "environment", which resembles it in one direction only.
+	// Other undeclared properties pass, because one variable may serve several types.
 	for _, d := range diags {
-		if d.Suggestion != "" && diag.Resembles(d.Path.Key, d.Suggestion) && diag.Resembles(d.Suggestion, d.Path.Key) {
+		if d.Suggestion != "" && isTypo(d.Path.Key, d.Suggestion) {
 			d.Severity = diag.Error
 		}
 	}
@@ -74,3 +73,7 @@ func (f *contextFunction) Run(ctx context.Context, req function.RunRequest, resp
 
 	resp.Error = resp.Result.Set(ctx, toDynamic(built.value))
 }
+
+// isTypo reports whether key is almost the name of a property. An abbreviation, such as "env" for
+// "environment", resembles the name in one direction only.
+func isTypo(key, name string) bool { return diag.Resembles(key, name) && diag.Resembles(name, key) }
