@@ -166,14 +166,15 @@ func TestResolveFunctionRejectsMisplacedKeys(t *testing.T) {
 }
 
 // The oracle is yamldecode: a comparison is reported if it fails although the value was decoded from
-// the very string that it is compared with.
+// the very string that it is compared with. Every supported CLI must decode each string alike, which
+// rules out "1_000": it is a number in Terraform 1.8, and a string in 1.10.
 func TestAccResolveFunctionReportsValuesWithoutQuotes(t *testing.T) {
 	runSteps(t, acctest.ProviderFunctions, outputStep(`
 locals {
   words = ["y", "n", "yes", "no", "on", "off", "true", "false", "daily"]
   texts = concat(
     flatten([for w in local.words : [w, title(w), upper(w), replace(upper(w), "/^./", substr(w, 0, 1))]]),
-    ["0", "8", "8.0", "1.10", "012", "1e3", ".5", "5.", "+5", "-0.50", "1_000", "1e", "123456789012"],
+    ["0", "8", "8.0", "1.10", "012", "1e3", ".5", "5.", "+5", "-0.50", "1e", "123456789012"],
   )
 
   calls = flatten([for text in local.texts : [for v in [yamldecode(text), true, false, 1000] : {
