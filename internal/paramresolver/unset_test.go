@@ -16,6 +16,9 @@ import (
 )
 
 func TestAdviceFromContext(t *testing.T) {
+	const adviceToQuote = "Put the value in quotes where it is first written, and give it the type string " +
+		"in each variable that holds it. Use tostring only for a computed value, such as count.index."
+
 	tests := []struct{ name, context, input, want string }{
 		{
 			"a similar property",
@@ -76,8 +79,13 @@ func TestAdviceFromContext(t *testing.T) {
 			"a number for a string",
 			`{"aws": {"account": 123456789012}}`,
 			"{{context.aws.account}}",
-			"context.aws.account is a number in this context, but must be a string. " +
-				"Put the value in quotes or, if it is computed, use tostring.",
+			"context.aws.account is a number in this context, but must be a string. " + adviceToQuote,
+		},
+		{
+			"a bool for a string",
+			`{"environment": {"name": false}}`,
+			"{{context.environment.name}}",
+			"context.environment.name is a bool in this context, but must be a string. " + adviceToQuote,
 		},
 		{
 			"a field of a connection",

@@ -61,8 +61,9 @@ func (f *contextFunction) Run(ctx context.Context, req function.RunRequest, resp
 	// A function cannot warn, and after a typo the intended property would silently get its default.
 	// Other undeclared properties pass, because one variable may serve several types.
 	for _, d := range diags {
-		if d.Suggestion != "" && isTypo(d.Path.Key, d.Suggestion) {
+		if d.Severity == diag.Warning && d.Suggestion != "" && isTypo(d.Path.Key, d.Suggestion) {
 			d.Severity = diag.Error
+			d.Advice = "If the key is meant for another type, set it to null."
 		}
 	}
 

@@ -4,6 +4,7 @@
 package provider_test
 
 import (
+	"fmt"
 	"maps"
 	"testing"
 
@@ -155,7 +156,8 @@ func TestContextFunctionRejectsMisspelledProperty(t *testing.T) {
 		return withIDs(object{"resource_types": types, "properties": properties})
 	}
 
-	const ignored = " is not a property of the type, and has no effect. Perhaps you mean "
+	const ignored = " is not a property of the type, and has no effect. " +
+		"If the key is meant for another type, set it to null. Perhaps you mean "
 
 	for want, properties := range map[string]object{
 		"properties.use_tls" + ignored + `"useTLS"`:            {"use_tls": true},
@@ -175,6 +177,38 @@ func TestContextFunctionRejectsMisspelledProperty(t *testing.T) {
 		"tags": object{}, "env": object{}, "maxReplicas": true, "host": "h", "use_tls": nil,
 	}))
 	checkEqual(t, lookup(built, "resource", "properties", "useTLS"), false)
+}
+
+// The suggestion for an invalid value can resemble the key too, but the key is not the mistake.
+func TestContextFunctionDoesNotAdviseNullForInvalidValue(t *testing.T) {
+	err := callError(t, "context", withIDs(object{
+		"resource_types": manifest + "            zone: { type: string, enum: [zone1] }",
+		"properties":     object{"zone": "zone2"},
+	}))
+
+	checkEqual(t, err.Text, `properties.zone must be "zone1". Perhaps you mean "zone1"`)
+}
+
+// The key "replication" resembles "application", which every type has.
+func TestAccContextFunctionWithKeyForAnotherType(t *testing.T) {
+	const config = `
+locals {
+  shared = { size = "L", replication = "zone" }
+}
+
+output "result" {
+  value = provider::paramresolver::context({
+    resource_id    = local.database_id
+    environment_id = local.environment_id
+    resource_types = local.manifest
+    properties     = %s
+  }).resource.properties.size
+}`
+
+	runSteps(t, acctest.ProviderFunctions,
+		errorStep(fmt.Sprintf(config, "local.shared"), "If the key is meant for another type, set it to null."),
+		outputStep(fmt.Sprintf(config, "merge(local.shared, { replication = null })"), knownvalue.StringExact("L")),
+	)
 }
 
 // Erasing the secrets changes the type of their map, which the plan must allow for.
