@@ -4,6 +4,7 @@
 package paramresolver_test
 
 import (
+	"runtime"
 	"strings"
 	"testing"
 
@@ -55,6 +56,33 @@ func TestFalseStringAsCondition(t *testing.T) {
 	}
 }
 
+// Each read of a string such as "no" searches the expression, so the cost is quadratic. Allocated
+// bytes measure it, because they do not depend on the speed of the machine.
+func TestCostOfLongConditionIsNotCubic(t *testing.T) {
+	resolver := paramresolver.Resolver{Context: fixture.Value(t, `{"resource": {"properties": {"x": "no"}}}`)}
+
+	allocated := func(operands int) uint64 {
+		input := value.String("{{" + strings.Repeat("context.resource.properties.x&&", operands) + "true}}")
+
+		var before, after runtime.MemStats
+
+		runtime.ReadMemStats(&before)
+		_, diags := resolver.Resolve(input)
+		runtime.ReadMemStats(&after)
+
+		if diags.HasErrors() || len(diags) != operands {
+			t.Fatalf("got %v, want a warning for each of %d operands", diags, operands)
+		}
+
+		return after.TotalAlloc - before.TotalAlloc
+	}
+
+	// Four times the length costs 16 times as much if the cost is quadratic, and 64 times if it is cubic.
+	if growth := allocated(128) / allocated(32); growth >= 32 {
+		t.Errorf("four times as many operands allocate %d times as much, want less than 32 times", growth)
+	}
+}
+
 func TestValueWithoutQuotes(t *testing.T) {
 	tests := []struct {
 		x, expression string
@@ -70,6 +98,7 @@ func TestValueWithoutQuotes(t *testing.T) {
 
 		{`5.7`, `X == "8.0"`, false},
 		{`5432`, `X == "5432"`, false},
+		{`1000`, `X == "1_000"`, false},
 		{`8`, `X == 8.0`, false},
 		{`1`, `X == "on"`, false},
 		{`"8"`, `X == "8.0"`, false},
@@ -84,6 +113,10 @@ func TestValueWithoutQuotes(t *testing.T) {
 		{`true`, `X == true || X == "on"`, false},
 		{`8`, `X ? 1 : X == "8.0"`, false},
 		{`8`, `LATER && X == "8.0"`, false},
+
+		// The string is compared with another path.
+		{`8`, `X && LATER == "8.0"`, false},
+		{`8`, `X && "8.0" == LATER`, false},
 	}
 
 	for _, test := range tests {
