@@ -121,6 +121,7 @@ func TestOrDefault(t *testing.T) {
 		{"A || B", `0`, `[]`, true},
 		{"A || (NONE || B)", `"h"`, `"i"`, true},
 		{"A || NAME", `null`, `null`, true},
+		{"NAME || A", `null`, `null`, true},
 		{"A || NAME", unknownString, `null`, true},
 		{"A || REGION", `"h"`, `null`, true},
 		{"A || DB", `"h"`, `null`, true},

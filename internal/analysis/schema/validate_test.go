@@ -65,6 +65,16 @@ func TestValidate(t *testing.T) {
 	}
 }
 
+// "site" and "size" are each one edit away from "sise", but only one of those edits is a likely typo.
+func TestValidatePrefersTypoToClosestName(t *testing.T) {
+	s := objectWith(t, "site: {}, size: {}")
+
+	violations := s.Validate(fixture.Value(t, `{"environment": "e", "sise": "S"}`), schema.NullIsAbsent)
+	if len(violations) != 1 || violations[0].Suggestion != "size" {
+		t.Errorf(`got %+v, want one violation that suggests "size"`, violations)
+	}
+}
+
 func TestNullIsValueGetsNoDefault(t *testing.T) {
 	s := objectWith(t, "a: { default: 1 }, b: { nullable: true }")
 	properties := fixture.Value(t, `{"environment": "e", "a": null, "b": null}`)
