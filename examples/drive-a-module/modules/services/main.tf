@@ -80,6 +80,7 @@ locals {
   } }
 
   # Nothing reads this value. It makes an invalid expression fail the plan, even if the data source waits until apply.
+  # tflint-ignore: terraform_unused_declarations
   checked = [for context in local.contexts : provider::paramresolver::resolve(
     context,
     { for k in keys(var.parameters) : k => local.is_sensitive[k] ? null : var.parameters[k] },
