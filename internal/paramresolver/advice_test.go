@@ -98,7 +98,7 @@ func TestValueWithoutQuotes(t *testing.T) {
 
 		{`5.7`, `X == "8.0"`, false},
 		{`5432`, `X == "5432"`, false},
-		{`1000`, `X == "1_000"`, false},
+		{`1000`, `X == "1_000"`, false}, // only old CLIs decode it as a number
 		{`8`, `X == 8.0`, false},
 		{`1`, `X == "on"`, false},
 		{`"8"`, `X == "8.0"`, false},

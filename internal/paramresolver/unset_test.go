@@ -16,8 +16,8 @@ import (
 )
 
 func TestAdviceFromContext(t *testing.T) {
-	const adviceToQuote = "Put the value in quotes where it is first written, and give it the type string " +
-		"in each variable that holds it. Use tostring only for a computed value, such as count.index."
+	const adviceToQuote = "Put the value in quotes where it is first written, and use the type string " +
+		"for each variable that holds it. Use tostring only for a computed value, such as count.index."
 
 	tests := []struct{ name, context, input, want string }{
 		{

@@ -63,7 +63,11 @@ func (f *contextFunction) Run(ctx context.Context, req function.RunRequest, resp
 	for _, d := range diags {
 		if d.Severity == diag.Warning && d.Suggestion != "" && isTypo(d.Path.Key, d.Suggestion) {
 			d.Severity = diag.Error
-			d.Advice = "If the key is meant for another type, set it to null."
+
+			// The suggestion is the likelier fix, so it must not follow the advice as it usually does.
+			d.Advice = "Perhaps you mean " + diag.Quote(d.Suggestion) + ". " +
+				"If the key is meant for another resource type, set it to null for this one."
+			d.Suggestion = ""
 		}
 	}
 

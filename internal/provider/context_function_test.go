@@ -156,8 +156,10 @@ func TestContextFunctionRejectsMisspelledProperty(t *testing.T) {
 		return withIDs(object{"resource_types": types, "properties": properties})
 	}
 
-	const ignored = " is not a property of the type, and has no effect. " +
-		"If the key is meant for another type, set it to null. Perhaps you mean "
+	const (
+		ignored = " is not a property of the type, and has no effect. Perhaps you mean "
+		advice  = ". If the key is meant for another resource type, set it to null for this one"
+	)
 
 	for want, properties := range map[string]object{
 		"properties.use_tls" + ignored + `"useTLS"`:            {"use_tls": true},
@@ -165,7 +167,7 @@ func TestContextFunctionRejectsMisspelledProperty(t *testing.T) {
 		"properties.sise" + ignored + `"size"`:                 {"sise": "S"},
 		"properties.backup.keep_days" + ignored + `"keepDays"`: {"backup": object{"keep_days": true}},
 	} {
-		checkEqual(t, callError(t, "context", withProperties(properties)).Text, want)
+		checkEqual(t, callError(t, "context", withProperties(properties)).Text, want+advice)
 
 		if state, diags := read(t, "paramresolver_context", withProperties(properties)); state == nil {
 			t.Errorf("the data source fails instead of warning:\n%s", formatDiagnostics(diags))
@@ -206,7 +208,7 @@ output "result" {
 }`
 
 	runSteps(t, acctest.ProviderFunctions,
-		errorStep(fmt.Sprintf(config, "local.shared"), "If the key is meant for another type, set it to null."),
+		errorStep(fmt.Sprintf(config, "local.shared"), "set it to null for this one."),
 		outputStep(fmt.Sprintf(config, "merge(local.shared, { replication = null })"), knownvalue.StringExact("L")),
 	)
 }

@@ -19,6 +19,8 @@ import (
 func TestConcurrentRequests(t *testing.T) {
 	const (
 		copies        = 16
+		name          = "{{context.resource.name}}"
+		misspelled    = "{{context.resource.nmae}}"
 		manifestError = `not "map".`
 		pathError     = `context.resource has no "nmae".`
 	)
@@ -34,18 +36,19 @@ func TestConcurrentRequests(t *testing.T) {
 	}
 
 	tests := []struct {
+		name      string
 		send      request
 		wantError string
 	}{
-		{c.call("context", valid), ""},
-		{c.call("context", broken), manifestError},
-		{c.read("paramresolver_context", valid), ""},
-		{c.read("paramresolver_context", broken), manifestError},
-		{c.call("resolve", contextOf("a"), "{{context.resource.name}}"), ""},
-		{c.call("resolve", contextOf("b"), "{{context.resource.name}}"), ""},
-		{c.read("paramresolver_parameters", resolving("c", "{{context.resource.name}}")), ""},
-		{c.read("paramresolver_parameters", resolving("d", "{{context.resource.nmae}}")), pathError},
-		{c.call("check", object{"pack.bicep": pack, "types.yaml": manifest}), ""},
+		{"function with a manifest", c.call("context", valid), ""},
+		{"function with a broken manifest", c.call("context", broken), manifestError},
+		{"data source with a manifest", c.read("paramresolver_context", valid), ""},
+		{"data source with a broken manifest", c.read("paramresolver_context", broken), manifestError},
+		{"resolve", c.call("resolve", contextOf("a"), name), ""},
+		{"resolve in another context", c.call("resolve", contextOf("b"), name), ""},
+		{"parameters", c.read("paramresolver_parameters", resolving("c", name)), ""},
+		{"misspelled path", c.read("paramresolver_parameters", resolving("d", misspelled)), pathError},
+		{"check", c.call("check", object{"pack.bicep": pack, "types.yaml": manifest}), ""},
 	}
 
 	var wg sync.WaitGroup
@@ -60,24 +63,28 @@ func TestConcurrentRequests(t *testing.T) {
 	wg.Wait()
 
 	for i, test := range tests {
-		want := test.send()
-		if (want.Error == "") != (test.wantError == "") || !strings.Contains(want.Error, test.wantError) {
-			t.Errorf("request %d: got the error %q, want %q", i, want.Error, test.wantError)
+		sequential := test.send()
+
+		if got := sequential.Diagnostics; test.wantError == "" && got != "" {
+			t.Errorf("%s: got %q, want no diagnostics", test.name, got)
+		} else if !strings.Contains(got, test.wantError) {
+			t.Errorf("%s: got %q, want an error with %q", test.name, got, test.wantError)
 		}
 
-		if diff := cmp.Diff(slices.Repeat([]answer{want}, copies), concurrent[i][:]); diff != "" {
-			t.Errorf("request %d: answers differ (-sequential +concurrent):\n%s", i, diff)
+		if diff := cmp.Diff(slices.Repeat([]answer{sequential}, copies), concurrent[i][:]); diff != "" {
+			t.Errorf("%s: answers differ (-sequential +concurrent):\n%s", test.name, diff)
 		}
 	}
 }
 
-// A request sends itself to a server each time that it is called, from any goroutine.
+// A request calls the server. It is safe for concurrent use.
 type request func() answer
 
-// An answer has the encoded result of a request, or the text of its errors and warnings.
+// An answer is the response to a request. Results are compared in their encoded form, so they must
+// not contain a Terraform map: unlike those of an object, its keys are encoded in any order.
 type answer struct {
-	Result *tfprotov6.DynamicValue
-	Error  string
+	Result      *tfprotov6.DynamicValue
+	Diagnostics string
 }
 
 // A client prepares requests that all go to the same server.
@@ -108,9 +115,9 @@ func (c client) call(name string, arguments ...any) request {
 	return func() answer {
 		switch resp, err := c.server.CallFunction(c.t.Context(), req); {
 		case err != nil:
-			return answer{Error: err.Error()}
+			return answer{Diagnostics: err.Error()}
 		case resp.Error != nil:
-			return answer{Error: resp.Error.Text}
+			return answer{Diagnostics: resp.Error.Text}
 		default:
 			return answer{Result: resp.Result}
 		}
@@ -125,9 +132,9 @@ func (c client) read(name string, arguments object) request {
 	return func() answer {
 		resp, err := c.server.ReadDataSource(c.t.Context(), req)
 		if err != nil {
-			return answer{Error: err.Error()}
+			return answer{Diagnostics: err.Error()}
 		}
 
-		return answer{Result: resp.State, Error: formatDiagnostics(resp.Diagnostics)}
+		return answer{Result: resp.State, Diagnostics: formatDiagnostics(resp.Diagnostics)}
 	}
 }
