@@ -57,19 +57,7 @@ func (f *contextFunction) Run(ctx context.Context, req function.RunRequest, resp
 	}
 
 	built, diags := buildContext(arguments)
-
-	// A function cannot warn, and after a typo the intended property would silently get its default.
-	// Other undeclared properties pass, because one variable may serve several types.
-	for _, d := range diags {
-		if d.Severity == diag.Warning && d.Suggestion != "" && isTypo(d.Path.Key, d.Suggestion) {
-			d.Severity = diag.Error
-
-			// The suggestion is the likelier fix, so it must not follow the advice as it usually does.
-			d.Advice = "Perhaps you mean " + diag.Quote(d.Suggestion) + ". " +
-				"If the key is meant for another resource type, set it to null for this one."
-			d.Suggestion = ""
-		}
-	}
+	rejectTypos(diags)
 
 	if diags.HasErrors() {
 		resp.Error = functionError(diags)
@@ -77,6 +65,22 @@ func (f *contextFunction) Run(ctx context.Context, req function.RunRequest, resp
 	}
 
 	resp.Error = resp.Result.Set(ctx, toDynamic(built.value))
+}
+
+// rejectTypos turns each warning about a misspelled property into an error. A function cannot warn,
+// and the intended property would silently get its default. Other undeclared properties pass,
+// because one variable may serve several types.
+func rejectTypos(diags diag.Diagnostics) {
+	for _, d := range diags {
+		if d.Severity == diag.Warning && d.Suggestion != "" && isTypo(d.Path.Key, d.Suggestion) {
+			d.Severity = diag.Error
+
+			// The suggestion is the likelier fix, so it must not follow the advice as it usually does.
+			d.Advice = suggest(d.Suggestion) + ". " +
+				"If the key is meant for another resource type, set it to null for this one."
+			d.Suggestion = ""
+		}
+	}
 }
 
 // isTypo reports whether key is almost the name of a property. An abbreviation, such as "env" for

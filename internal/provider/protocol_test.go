@@ -43,8 +43,8 @@ var (
 
 var newServer = provider.NewServer("test")
 
-// callRaw returns the result of a function, or its error.
-func callRaw(t *testing.T, name string, arguments ...any) (tftypes.Value, *tfprotov6.FunctionError) {
+// functionRequest encodes a call of a function.
+func functionRequest(t *testing.T, name string, arguments ...any) *tfprotov6.CallFunctionRequest {
 	t.Helper()
 
 	request := &tfprotov6.CallFunctionRequest{Name: name}
@@ -52,12 +52,19 @@ func callRaw(t *testing.T, name string, arguments ...any) (tftypes.Value, *tfpro
 		request.Arguments = append(request.Arguments, encode(t, tftypes.DynamicPseudoType, toTerraform(argument)))
 	}
 
+	return request
+}
+
+// callRaw returns the result of a function, or its error.
+func callRaw(t *testing.T, name string, arguments ...any) (tftypes.Value, *tfprotov6.FunctionError) {
+	t.Helper()
+
 	server := newServer()
 
 	functions, err := server.GetFunctions(t.Context(), &tfprotov6.GetFunctionsRequest{})
 	noError(t, err)
 
-	response, err := server.CallFunction(t.Context(), request)
+	response, err := server.CallFunction(t.Context(), functionRequest(t, name, arguments...))
 	noError(t, err)
 
 	if response.Error != nil {

@@ -11,7 +11,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
-	"github.com/hashicorp/terraform-plugin-go/tftypes"
 )
 
 // Terraform sends requests to one server concurrently, and they share the parsed manifests with
@@ -19,7 +18,7 @@ import (
 func TestConcurrentRequests(t *testing.T) {
 	const (
 		copies        = 16
-		name          = "{{context.resource.name}}"
+		expression    = "{{context.resource.name}}"
 		misspelled    = "{{context.resource.nmae}}"
 		manifestError = `not "map".`
 		pathError     = `context.resource has no "nmae".`
@@ -44,9 +43,9 @@ func TestConcurrentRequests(t *testing.T) {
 		{"function with a broken manifest", c.call("context", broken), manifestError},
 		{"data source with a manifest", c.read("paramresolver_context", valid), ""},
 		{"data source with a broken manifest", c.read("paramresolver_context", broken), manifestError},
-		{"resolve", c.call("resolve", contextOf("a"), name), ""},
-		{"resolve in another context", c.call("resolve", contextOf("b"), name), ""},
-		{"parameters", c.read("paramresolver_parameters", resolving("c", name)), ""},
+		{"resolve", c.call("resolve", contextOf("a"), expression), ""},
+		{"resolve in another context", c.call("resolve", contextOf("b"), expression), ""},
+		{"parameters", c.read("paramresolver_parameters", resolving("c", expression)), ""},
 		{"misspelled path", c.read("paramresolver_parameters", resolving("d", misspelled)), pathError},
 		{"check", c.call("check", object{"pack.bicep": pack, "types.yaml": manifest}), ""},
 	}
@@ -107,10 +106,7 @@ func newClient(t *testing.T) client {
 
 // call returns a request that calls a function.
 func (c client) call(name string, arguments ...any) request {
-	req := &tfprotov6.CallFunctionRequest{Name: name}
-	for _, argument := range arguments {
-		req.Arguments = append(req.Arguments, encode(c.t, tftypes.DynamicPseudoType, toTerraform(argument)))
-	}
+	req := functionRequest(c.t, name, arguments...)
 
 	return func() answer {
 		switch resp, err := c.server.CallFunction(c.t.Context(), req); {
